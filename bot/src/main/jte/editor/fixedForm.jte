@@ -1,3 +1,4 @@
+@import io.landfall.contract.internal.total.TotalRules
 @import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
@@ -30,11 +31,26 @@
     </select></label>
   </div>
   @for(FixedForm declared : form.values().contract().overview().summaries().form().stream().toList())
+    !{String headline = declared.headlineLine().orElse("");}
+    <div class="fields">
+      <label>${texts.get("overview.form.headline.line")}<select data-member="headlineLine">
+        <option value="">${texts.get("overview.form.headline.default")}</option>
+        @for(String line : declared.named())
+          @if(!declared.neverAdds(line))<option value="${line}" selected="${line.equals(headline)}">${line}</option>@endif
+        @endfor
+      </select></label>
+      <label>${texts.get("overview.form.headline.column")}<select data-member="headlineColumn">
+        <option value="">${texts.get("overview.form.headline.default")}</option>
+        @for(var measure : TotalRules.of(form.values().contract()).measures())
+          <option value="${measure.column()}" selected="${measure.column().equals(declared.headline().column())}">${form.values().contract().titleOf(measure.column())}</option>
+        @endfor
+      </select></label>
+    </div>
     <p class="hint">${texts.get("overview.form.rules")}</p>
     <div class="fields">
       @for(String line : declared.named())
         <label><bdi>${line}</bdi><select data-line="${line}">
-          @for(String rule : List.of("sum", "first", "last", "unsummed"))
+          @for(String rule : List.of("sum", "first", "last", "averaged", "unsummed"))
             <option value="${rule}" selected="${rule.equals(declared.ruleOf(line))}">${texts.get("overview.form." + rule)}</option>
           @endfor
         </select></label>

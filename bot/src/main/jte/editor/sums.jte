@@ -14,7 +14,7 @@
   </p>
 </fieldset>
 !{var overview = form.values().contract().overview();}
-@for(Attribute balance : List.of(Attribute.FIRST, Attribute.LAST))
+@for(Attribute balance : List.of(Attribute.FIRST, Attribute.LAST, Attribute.AVERAGED))
   @if(!form.values().of(balance).isUnset() || (overview.summaries().form().isPresent() && overview.time().isPresent()))
     <fieldset class="card" data-set="${balance.word()}">
       <legend><b>${form.label(balance)}.</b> ${texts.get("overview.form.columns." + balance.word())}</legend>

@@ -273,6 +273,20 @@ class OneTotalTest {
     }
 
     @Test
+    void showsTheHeadlineAsAMeanOverThePeriodsOfAllSenders() throws Exception {
+        start(
+                "additions",
+                "",
+                "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Staff], averaged: [Staff], headline: {line: Staff}}}\n");
+        store("North", "2026-01-31T12:00", "", "('Wages', 10, 1), ('Staff', 4, 1)");
+        store("North", "2026-02-28T12:00", "", "('Wages', 20, 1), ('Staff', 5, 1)");
+        store("South", "2026-02-28T12:00", "", "('Wages', 30, 1), ('Staff', 6, 1)");
+
+        // (4 + 5 + 6) / 2 months, of which South has 6 / 2
+        assertThat(overview()).contains("Staff, February 2026 11", "Staff, all time 7.5", "4 5 4.5", "6 3");
+    }
+
+    @Test
     void addsAFormLineByLine() throws Exception {
         forms();
 

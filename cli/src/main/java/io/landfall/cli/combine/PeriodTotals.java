@@ -1,10 +1,11 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PeriodMeans;
+import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.history.comparison.Figure;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,16 +52,15 @@ record PeriodTotals(List<List<Object>> columns) {
         List<String> months = List.copyOf(table.months().keySet());
         List<PeriodTotals> grids = new ArrayList<>();
         if (months.size() > 1) {
-            grids.add(ofLines(table, "All months", Figure::total));
+            grids.add(ofLines(table, "All months", any -> true));
         }
         for (String month : months) {
-            grids.add(ofLines(
-                    table, month, figure -> Optional.ofNullable(figure.months().get(month))));
+            grids.add(ofLines(table, month, month::equals));
         }
         return grids;
     }
 
-    private static PeriodTotals ofLines(Table table, String period, Function<Figure, Optional<BigDecimal>> inPeriod) {
+    private static PeriodTotals ofLines(Table table, String period, Predicate<String> isInPeriod) {
         TotalRules rules = TotalRules.of(table.contract());
         List<String> lines =
                 rules
@@ -73,19 +73,21 @@ record PeriodTotals(List<List<Object>> columns) {
         List<List<Object>> columns = new ArrayList<>();
         columns.add(column(period, lines.stream(), ""));
         Map<List<String>, BigDecimal> totals = new HashMap<>();
+        Map<List<String>, BigDecimal> sums = new HashMap<>();
         for (Figure figure : table.figures()) {
             List<String> cell =
                     List.of(FixedForm.key(figure.unit()), figure.measure().column());
-            inPeriod.apply(figure).ifPresent(total -> totals.put(cell, total.stripTrailingZeros()));
+            figure.during(rules, isInPeriod, total -> total)
+                    .ifPresent(total -> totals.put(cell, total.stripTrailingZeros()));
+            figure.during(rules, isInPeriod, Total::undivided).ifPresent(sum -> sums.put(cell, sum));
         }
-        BiFunction<String, String, Optional<BigDecimal>> plain =
-                (line, column) -> Optional.ofNullable(totals.get(List.of(FixedForm.key(line), column)));
         FormFormulas formulas = FormFormulas.of(table.contract());
         for (String name : formulas.columns()) {
             columns.add(column(
                     UntrustedText.line(formulas.title(name), MAX_TITLE_LENGTH),
                     lines.stream()
-                            .map(line -> formulas.shown(line, name, plain)
+                            .map(line -> formulas.shown(
+                                            line, name, in(PeriodMeans.takesSums(formulas, line, name) ? sums : totals))
                                     .map(total -> number(total, total.scale()))
                                     .orElse("–")),
                     ""));
@@ -93,15 +95,15 @@ record PeriodTotals(List<List<Object>> columns) {
         return new PeriodTotals(columns);
     }
 
+    private static BiFunction<String, String, Optional<BigDecimal>> in(Map<List<String>, BigDecimal> cells) {
+        return (line, column) -> Optional.ofNullable(cells.get(List.of(FixedForm.key(line), column)));
+    }
+
     static List<Object> column(DatasetContract contract, Figure figure, List<String> months) {
         Measure measure = figure.measure();
         String title = measure.title(UntrustedText.line(contract.titleOf(measure.column()), MAX_TITLE_LENGTH))
                 .english();
-        boolean isBinary = contract.columns().stream()
-                .anyMatch(column ->
-                        column.name().equals(measure.column()) && column.type() instanceof ColumnType.Float64);
         int digits = figure.months().values().stream()
-                .map(value -> isBinary ? value.stripTrailingZeros() : value)
                 .mapToInt(BigDecimal::scale)
                 .max()
                 .orElse(0);

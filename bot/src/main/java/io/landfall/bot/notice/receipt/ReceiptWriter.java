@@ -9,6 +9,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.RowCounts;
@@ -19,6 +20,7 @@ import io.landfall.totals.statement.ShownStatement;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -182,12 +184,14 @@ public final class ReceiptWriter {
             lines.add(new Receipt.Line(texts.get("receipt.period"), period));
         }
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
-        if (!sums.sums().isEmpty()
-                && datasets.contract(file.file().dataset())
-                        .flatMap(contract -> TotalRules.of(contract).form())
-                        .isPresent()) {
+        Optional<FixedForm> form = datasets.contract(file.file().dataset())
+                .flatMap(contract -> TotalRules.of(contract).form());
+        if (!sums.sums().isEmpty() && form.isPresent()) {
+            Optional<String> headline = form.get().headlineLine();
             String column = sums.sums().get(0).getKey();
             sums.units().getOrDefault(column, UnitTotals.NONE).parts().stream()
+                    .sorted(Comparator.comparing(
+                            line -> headline.filter(line.spellings()::contains).isEmpty()))
                     .limit(MAX_LINES)
                     .forEach(line -> lines.add(new Receipt.Line(
                             texts.said(line.unit()) + " (" + titles.apply(column) + ")", texts.number(line.total()))));

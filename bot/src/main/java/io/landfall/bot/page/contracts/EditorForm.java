@@ -90,7 +90,7 @@ public final class EditorForm {
 
     /** The columns that have totals, with the period that a balance takes; empty if there are none. */
     public String totals() {
-        Stream<String> balances = Stream.of(Attribute.FIRST, Attribute.LAST)
+        Stream<String> balances = Stream.of(Attribute.FIRST, Attribute.LAST, Attribute.AVERAGED)
                 .filter(balance -> !values.of(balance).isUnset())
                 .map(balance -> texts.get("proposal.balance." + balance.word(), words(balance)));
         List<String> sums = values.contract().overview().sums();

@@ -1,9 +1,11 @@
 package io.landfall.bot.page.form;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -89,7 +91,7 @@ public record BuilderOffers(DatasetContract contract, List<DatasetContract> othe
         return found.size() == 1 ? Optional.of(Figure.totalOf(contract, found.get(0))) : Optional.empty();
     }
 
-    /** The senders of a form are ranked by its first line. Other datasets begin with their total by month. */
+    /** The senders of a form are ranked by its headline. Other datasets begin with their total by month. */
     ReportPlan first(String language) {
         List<String> groups = ReportPlan.groupsOf(contract);
         List<ReportPlan.Figure> total = ReportPlan.figuresOf(contract).subList(0, 1);
@@ -109,13 +111,19 @@ public record BuilderOffers(DatasetContract contract, List<DatasetContract> othe
         if (!groups.contains(ReportPlan.SENDER) || lines.isEmpty()) {
             return new ReportPlan("", language, List.of(ReportPlan.LINE), figures, ReportPlan.Chart.NONE);
         }
+        FormSections sections = contract.get(ContractKeys.FORM_SECTIONS);
+        String column = total.get(0).column();
+        String line = Stream.concat(form(contract).flatMap(FixedForm::headlineLine).stream(), lines.stream())
+                .filter(each -> sections.has(each, column))
+                .findFirst()
+                .orElse(lines.get(0));
         return new ReportPlan(
                 "",
                 language,
                 List.of(ReportPlan.SENDER),
                 figures,
                 ReportPlan.Chart.COLUMNS,
-                Optional.of(new ReportPlan.Filter(ReportPlan.LINE, false, lines.subList(0, 1))),
+                Optional.of(new ReportPlan.Filter(ReportPlan.LINE, false, List.of(line))),
                 Optional.empty(),
                 Optional.of(new ReportPlan.Sorting(figures.size() - 1, false, true)));
     }

@@ -12,6 +12,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.drafting.value.AmountHeaders;
@@ -130,7 +131,16 @@ public record OverviewTable(
                         : all.within(first, grid.rules().on(first).to()))
                 .orElse(all);
         // Other totals are counted without PostgreSQL, where the grid would find other rows.
-        return Optional.of(rows).filter(any -> KeptTotals.isPublished(contract));
+        return Optional.of(rows).filter(any -> KeptTotals.isPublished(contract) && !isDivided(of, sender, period));
+    }
+
+    /** A mean over several periods is no total of its own rows: the forms of others may add periods. */
+    private boolean isDivided(String line, Optional<String> sender, Optional<LocalDate> period) {
+        if (!totals.formulas().rules().hasMeansOverPeriods()) {
+            return false;
+        }
+        Total total = totals.total(line, sender, period);
+        return !total.value().equals(total.undivided().value());
     }
 
     private String address(int newer) {

@@ -183,9 +183,11 @@ public record Totals(
                 .toList();
         String within =
                 month.isEmpty() ? "" : " AND to_char(" + totals.time().orElseThrow() + ", 'YYYY-MM') = '" + month + "'";
-        List<Map.Entry<String, Total>> largest =
-                totals.largest(label, unit, totals.counting(cells) + within, MAX_CATEGORIES);
         Total all = Cell.total(cells);
+        List<Map.Entry<String, Total>> largest =
+                totals.largest(label, unit, totals.counting(cells) + within, MAX_CATEGORIES).stream()
+                        .map(group -> Map.entry(group.getKey(), group.getValue().overPeriodsOf(all)))
+                        .toList();
         return bars(
                 largest, largest.stream().map(Map.Entry::getValue).reduce(all, Total::minus), all, summed, Map.of());
     }

@@ -94,6 +94,9 @@ public final class RowTotals {
         if (measure.isYearToDate()) {
             keys.add("extract(year FROM " + dated + ")"); // a week may have days of two years
         }
+        if (rules.hasMeansOverPeriods()) {
+            keys.add(dated); // a file may have the forms of several periods
+        }
         PartQuery query = new PartQuery(keys, inputs);
         String sql = WITH_FILES.formatted(query.sql(table.name() + " WHERE " + condition));
         return new Summed(

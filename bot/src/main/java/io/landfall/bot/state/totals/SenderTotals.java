@@ -3,6 +3,7 @@ package io.landfall.bot.state.totals;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.DeliveryRules;
@@ -156,16 +157,25 @@ public final class SenderTotals {
 
     /** A cell of a form in a period, for a sender or all. A form without formulas has only the column of these totals. */
     public Optional<BigDecimal> line(String line, String column, Optional<String> sender, LocalDate period) {
+        boolean takesSums = PeriodMeans.takesSums(formulas, line, column);
         return formulas.shown(line, column, (input, number) -> {
             SenderTotals totals = otherColumns.getOrDefault(number, this);
             return Optional.of(totals.total(input, sender, Optional.of(period)))
                     .filter(total -> total.rows() > 0)
+                    .map(total -> takesSums ? total.undivided() : total)
                     .flatMap(totals.summed::figure);
         });
     }
 
     /** The total of a unit for a sender or all, in a period or all. */
     public Total total(String unit, Optional<String> sender, Optional<LocalDate> period) {
+        Total own = sum(unit, sender, period);
+        return sender.isPresent() && formulas.rules().hasMeansOverPeriods()
+                ? own.overPeriodsOf(sum(unit, Optional.empty(), period))
+                : own;
+    }
+
+    private Total sum(String unit, Optional<String> sender, Optional<LocalDate> period) {
         Map<Key, Total> totals = byUnit.computeIfAbsent(
                 unit, any -> summed.in(unit).stream().collect(Collectors.toMap(this::key, Cell::total, Total::plus)));
         if (sender.isPresent() && period.isPresent()) {

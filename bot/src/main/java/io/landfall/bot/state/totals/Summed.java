@@ -1,6 +1,7 @@
 package io.landfall.bot.state.totals;
 
 import io.landfall.bot.state.selection.RowSelection;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -9,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,10 +62,14 @@ public final class Summed {
         return cells;
     }
 
-    /** The cells of a unit. A snapshot without that unit has an empty one, since it still ends those before it. */
+    /**
+     * The cells of a unit. A file without that unit has an empty one if it still counts: a snapshot ends those before it, and a form
+     * adds a period to a mean.
+     */
     public List<Cell> in(String unit) {
+        boolean isAveraged = rules.averages(measure, unit);
         return cells.stream()
-                .filter(cell -> rules.isSnapshots() || cell.unit().equals(unit))
+                .filter(cell -> rules.isSnapshots() || isAveraged || cell.unit().equals(unit))
                 .map(cell -> cell.unit().equals(unit)
                         ? cell
                         : new Cell(
@@ -72,8 +78,14 @@ public final class Summed {
                                 unit,
                                 0,
                                 false,
-                                cell.total().emptied()))
+                                isAveraged
+                                        ? rules.periodFor(measure, unit, day(cell))
+                                        : cell.total().emptied()))
                 .toList();
+    }
+
+    private static LocalDate day(Cell cell) {
+        return cell.days().map(days -> days.last().toLocalDate()).orElse(LocalDate.MIN);
     }
 
     /** The total of each unit; none if all rows have the same. */
@@ -89,22 +101,24 @@ public final class Summed {
                 .toList();
     }
 
-    /** The unit that was asked for if the rows have it, or else the largest. */
+    /** The unit that was asked for if the rows have it, or else the headline of a form, or else the largest. */
     public String unit(Optional<String> asked) {
         List<String> all =
                 units.parts().stream().map(part -> part.spellings().get(0)).toList();
         return asked.filter(choice -> choice.startsWith(CHOICE))
                 .map(choice -> choice.substring(CHOICE.length()))
                 .filter(all::contains)
+                .or(() -> rules.form().flatMap(FixedForm::headlineLine).filter(all::contains))
                 .or(() -> all.stream().findFirst())
                 .orElse("");
     }
 
-    /** A total as it is shown: all have the same number of decimals, and sums are exact. */
+    /** A total as it is shown: sums are exact and have the same number of decimals; a mean over periods may need more. */
     public Optional<BigDecimal> figure(Total total) {
         return total.value()
                 .filter(any -> total.isMean() || measure.summary() != Measure.Summary.MEAN)
-                .map(value -> value.setScale(digits, RoundingMode.HALF_UP));
+                .map(value -> value.setScale(
+                        total.isMean() ? digits : Math.max(digits, value.scale()), RoundingMode.HALF_UP));
     }
 
     /** All rows of the total of a unit. */

@@ -115,14 +115,15 @@
 
   function fixedForm(card) {
     const by = all("input:checked", card).map((box) => box.value);
-    const { lines, months, formulas = "" } = members(card);
+    const { lines, months, formulas = "", headlineLine, headlineColumn } = members(card);
+    const headline = headlineLine || headlineColumn ? { line: headlineLine || undefined, column: headlineColumn || undefined } : undefined;
     const having = (rule) => all("[data-line]", card).filter((choice) => choice.value === rule).map((choice) => choice.dataset.line);
-    const rules = { first: having("first"), last: having("last"), unsummed: having("unsummed") };
-    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), formulas: split(formulas, "\n"), ...rules } : "";
+    const rules = { first: having("first"), last: having("last"), averaged: having("averaged"), unsummed: having("unsummed") };
+    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), formulas: split(formulas, "\n"), headline, ...rules } : "";
   }
 
   // A column is summarised in one way.
-  const SUMMARIES = "[data-set=sums] input, [data-set=first] input, [data-set=last] input";
+  const SUMMARIES = "[data-set=sums] input, [data-set=first] input, [data-set=last] input, [data-set=averaged] input";
   form.addEventListener("click", ({ target }) => {
     if (target.matches(SUMMARIES)) {
       all(SUMMARIES).filter((box) => box !== target && box.value === target.value).forEach((box) => { box.checked = false; });
@@ -152,6 +153,7 @@
       case "sums":
       case "first":
       case "last":
+      case "averaged":
       case "key":
         return all(":checked", element).map((box) => box.value);
       default:

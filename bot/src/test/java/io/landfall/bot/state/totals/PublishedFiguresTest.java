@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PublishedFiguresTest {
     private static final Days MARCH = new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31));
@@ -150,6 +151,36 @@ class PublishedFiguresTest {
                 .containsExactly("Sales, 10|200|1|100", "Other, 20|50|0.25|5", "Share, 30|25.00|0.125|5.00");
         assertThat(lines(MARCH, "_sender", "SUM([fact])", "SUM([fact]; \"30\")", "SUM([fact]; [code] = 30)"))
                 .containsExactly("North|several-lines|25.00|25.00", "South|several-lines|5.00|5.00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMeanIsDividedByThePeriodsOfAllSenders(boolean isOfColumn) throws SQLException {
+        dataset(
+                "pay",
+                "month date, label text, staff int8, fund int8, wage float8",
+                SENDERS,
+                "{property: landfall.overview, value: {%s}}"
+                        .formatted(isOfColumn ? "sums: [fund], averaged: [staff]" : "sums: [fund, staff]"),
+                "{property: landfall.fixedForm, value: {by: [label], lines: [Workers, Trainees], averaged: [%s],"
+                                .formatted(isOfColumn ? "" : "Trainees")
+                        + " formulas: ['[wage] = ROUND([fund] / [staff], 2)']}}");
+        store(
+                "pay",
+                "North",
+                "VALUES (DATE '2026-01-31', 'Workers', 10, 1000, 100), ('2026-02-28', 'Workers', 11, 1100, 100)");
+        store("pay", "North", "VALUES (DATE '2026-03-31', 'Workers', 13, 1300, 100)");
+        store(
+                "pay",
+                "South",
+                "VALUES (DATE '2026-03-15', 'Workers', 6, 1400, 233), ('2026-03-15', 'Trainees', 3, 90, 30)");
+
+        assertThat(lines(Days.ALL, "_line", "SUM([staff])", "SUM([wage])", "SUM([fund]) / SUM([staff])"))
+                .containsExactly(
+                        isOfColumn ? "Workers|13.33|120.00|120" : "Workers|40|120.00|120", "Trainees|1|30.00|30");
+        assertThat(lines(Days.ALL, "_sender", "SUM([staff]; \"Trainees\")"))
+                .containsExactly("North|no-values", "South|1");
+        assertThat(lines(MARCH, "_month", "SUM([staff]; \"Trainees\")")).containsExactly("2026-03-01|3");
     }
 
     @Test

@@ -52,6 +52,7 @@ final class OverviewParser {
                 list(place.appendProperty("first"), this::number),
                 Stream.concat(last.stream(), yearToDate.stream()).toList(),
                 yearToDate,
+                list(place.appendProperty("averaged"), this::number),
                 byNumber("means", weight -> number(weight).orElse("")),
                 byNumber("per", units -> list(units, this::category)),
                 form(form),
@@ -65,9 +66,13 @@ final class OverviewParser {
         if (!summaries.first().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("first"), "needs a column with dates, which says what is first");
         }
+        if (!summaries.averaged().isEmpty() && summaries.form().isEmpty()) {
+            problems.key(place.appendProperty("averaged"), "needs " + FixedForm.PROPERTY + ", which has the periods");
+        }
         List<String> others = Stream.of(
                         summaries.first(),
                         summaries.last(),
+                        summaries.averaged(),
                         List.copyOf(summaries.means().keySet()))
                 .flatMap(List::stream)
                 .toList();
@@ -89,8 +94,16 @@ final class OverviewParser {
                         list(at.appendProperty("first"), document::text),
                         list(at.appendProperty("last"), document::text),
                         list(at.appendProperty("unsummed"), document::text),
+                        list(at.appendProperty("averaged"), document::text),
                         document.at(at).path("months").asInt(1),
-                        list(at.appendProperty("formulas"), document::text)));
+                        list(at.appendProperty("formulas"), document::text),
+                        headline(at.appendProperty("headline"))));
+    }
+
+    private FixedForm.Headline headline(JsonPointer at) {
+        return new FixedForm.Headline(
+                document.text(at.appendProperty("line")).orElse(""),
+                number(at.appendProperty("column")).orElse(""));
     }
 
     private void checkFormulas(FixedForm form, JsonPointer list) {
@@ -134,7 +147,7 @@ final class OverviewParser {
                 .forEach(name -> problems.key(
                         place,
                         "has " + MessageExcerpt.quoted(name)
-                                + " more than once in sums, first, last, yearToDate and means; keep one"));
+                                + " more than once in sums, first, last, averaged, yearToDate and means; keep one"));
         return OverviewColumns.numbers(columns).stream()
                 .filter(column -> !others.contains(column.name()))
                 .filter(column -> document.at(sums).isArray()

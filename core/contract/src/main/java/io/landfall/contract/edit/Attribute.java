@@ -71,6 +71,8 @@ public enum Attribute {
     FIRST(Message.of("lines.first-columns")),
     /** The numbers of which each sender's last time counts. */
     LAST(Message.of("lines.last-columns")),
+    /** The numbers of a form that take the mean over periods. */
+    AVERAGED(Message.of("lines.averaged-columns")),
     /** The whole list. */
     FIGURES(Message.of("figure.label"));
 

@@ -75,7 +75,7 @@ public final class Attributes {
             case FIXED_FORM -> editor.property(owner, FixedForm.PROPERTY);
             case DELIVERY -> editor.property(owner, DatasetEdits.DELIVERY);
             case MONTH -> editor.property(owner, DatasetEdits.PUBLISH).path("month");
-            case SUMS, FIRST, LAST, CATEGORY ->
+            case SUMS, FIRST, LAST, AVERAGED, CATEGORY ->
                 editor.property(owner, DatasetEdits.OVERVIEW).path(attribute.word());
             case RECORDING -> RecordingEdits.valueOf(contract);
             case CHANNELS -> RecordingEdits.plots(editor.property(owner, DatasetEdits.REPORT));

@@ -63,7 +63,7 @@ final class DatasetEdits {
         ObjectNode overview = editor.property(root, OVERVIEW) instanceof ObjectNode known ? known : root.objectNode();
         edit.texts().forEach(editor::column);
         if (edit.set() != Attribute.CATEGORY && (edit.to().isArray() || !edit.isUnset())) {
-            for (String key : List.of("sums", "first", "last", "yearToDate")) {
+            for (String key : List.of("sums", "first", "last", "averaged", "yearToDate")) {
                 if (overview.path(key) instanceof ArrayNode numbers) {
                     numbers.removeIf(name -> edit.texts().contains(name.asText()));
                 }
@@ -212,7 +212,13 @@ final class DatasetEdits {
             keepIf(overview, "total", "integer|number");
             keepIf(overview, "category", "string|integer");
             keepSummaries(overview);
+            if (!editor.property(root, FixedForm.PROPERTY).has("by")) {
+                overview.remove("averaged");
+            }
             editor.setProperty(root, OVERVIEW, overview);
+        }
+        if (editor.property(root, FixedForm.PROPERTY).path("headline") instanceof ObjectNode headline) {
+            keepIf(headline, "column", "integer|number");
         }
         if (editor.property(root, FixedForm.PROPERTY).path("formulas") instanceof ArrayNode formulas) {
             formulas.removeIf(formula -> hasLostColumn(formula.asText(), dropped));
@@ -235,7 +241,7 @@ final class DatasetEdits {
     }
 
     private void keepSummaries(ObjectNode overview) {
-        for (String key : List.of("sums", "first", "last", "yearToDate", "means", "per")) {
+        for (String key : List.of("sums", "first", "last", "averaged", "yearToDate", "means", "per")) {
             if (overview.path(key) instanceof ArrayNode numbers) {
                 numbers.removeIf(name -> !isColumn(name, "integer|number"));
             } else if (overview.path(key) instanceof ObjectNode numbers) {

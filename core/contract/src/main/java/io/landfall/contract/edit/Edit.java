@@ -107,7 +107,13 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
 
     /** The same edit after a column got another name. */
     public Edit renamed(String from, String name) {
-        if (List.of(Attribute.KEY, Attribute.DELIVERY, Attribute.FIRST, Attribute.LAST, Attribute.CHANNELS)
+        if (List.of(
+                                Attribute.KEY,
+                                Attribute.DELIVERY,
+                                Attribute.FIRST,
+                                Attribute.LAST,
+                                Attribute.AVERAGED,
+                                Attribute.CHANNELS)
                         .contains(set)
                 || (set == Attribute.SUMS && !isUnset())) {
             return of(

@@ -86,7 +86,7 @@ public final class EditWords {
             case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
             case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
             case RECORDING -> RecordingEdits.inWords(value, contract.contract());
-            case KEY, DELIVERY, MONTH, SUMS, FIRST, LAST, CATEGORY, CHANNELS ->
+            case KEY, DELIVERY, MONTH, SUMS, FIRST, LAST, AVERAGED, CATEGORY, CHANNELS ->
                 Phrases.first(
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
             case SERIES -> contract.contract().series().map(SeriesWords::of).orElse(Message.NONE);

@@ -57,7 +57,7 @@ public final class Edits {
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());
                 case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());
                 case MONTH -> dataset.month(edit.text());
-                case SUMS, FIRST, LAST, CATEGORY -> dataset.overview(edit);
+                case SUMS, FIRST, LAST, AVERAGED, CATEGORY -> dataset.overview(edit);
                 case RECORDING -> recording.recording(edit);
                 case CHANNELS -> recording.channels(edit);
                 case REPORT_LANGUAGE -> dataset.reportLanguage(edit.text());

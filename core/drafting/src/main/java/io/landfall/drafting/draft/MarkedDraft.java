@@ -72,6 +72,7 @@ public final class MarkedDraft {
                         Attribute.SUMS,
                         Attribute.FIRST,
                         Attribute.LAST,
+                        Attribute.AVERAGED,
                         Attribute.MONTH,
                         Attribute.CATEGORY,
                         Attribute.CHANNELS)

@@ -16,6 +16,7 @@ import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure.Summary;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.drafting.column.DraftColumns;
@@ -28,6 +29,7 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.check.FormCells;
 import io.landfall.reading.date.FormPeriods;
+import io.landfall.reading.form.FormHeadline;
 import io.landfall.reading.form.FormLines;
 import io.landfall.reading.form.FormSummaries;
 import io.landfall.reading.form.FormSummaries.Sample;
@@ -139,6 +141,11 @@ public final class DraftForm {
         addPeriod();
         addTotals(figures, samples(forms, Over.COLUMNS, names(figures), lines));
         addToForm("formulas", formulas.all(editor.contract()));
+        List<Column> withTerms = withTerms(figures);
+        if (!withTerms.equals(figures)) {
+            addTotals(withTerms, samples(forms, Over.COLUMNS, names(withTerms), lines));
+        }
+        addHeadline(forms);
         return Optional.of(new String(editor.document(), StandardCharsets.UTF_8));
     }
 
@@ -283,8 +290,7 @@ public final class DraftForm {
     private List<Column> figures(List<String> by) {
         return OverviewColumns.numbers(plain.columns()).stream()
                 .filter(column -> !by.contains(column.name()))
-                .filter(column ->
-                        !column.source().contains("%") && !Vocabulary.occursIn(Meaning.RATIO, column.source()))
+                .filter(column -> !column.source().contains("%") && !FormSummaries.namesRatio(column.source()))
                 .filter(column ->
                         !SummedHeaders.isCode(column.source()) || Vocabulary.starts(Meaning.PERIOD, column.source()))
                 .toList();
@@ -339,6 +345,34 @@ public final class DraftForm {
         }
     }
 
+    /** The terms of a sum that is an amount are amounts too, whatever their headers say. */
+    private List<Column> withTerms(List<Column> figures) {
+        List<String> amounts = new ArrayList<>(names(figures));
+        FormFormulas.of(editor.contract()).all().stream()
+                .filter(formula -> formula.over() == Over.COLUMNS
+                        && formula.isSum()
+                        && names(figures).contains(formula.target()))
+                .forEach(formula -> amounts.addAll(formula.inputs().values()));
+        return plain.columns().stream()
+                .filter(column -> amounts.contains(column.name()))
+                .toList();
+    }
+
+    /** Without one, the first line with figures is the headline. */
+    private void addHeadline(List<FormCells> forms) {
+        TotalRules rules = TotalRules.of(editor.contract());
+        rules.total().ifPresent(column -> {
+            List<String> filled = rules.form().orElseThrow().lines().stream()
+                    .filter(line -> !rules.neverAdds(line)
+                            && forms.stream()
+                                    .anyMatch(form -> form.at(line, column).isPresent()))
+                    .toList();
+            FormHeadline.line(filled)
+                    .filter(line -> !line.equals(filled.get(0)))
+                    .ifPresent(line -> addToForm("headline", new TreeMap<>(Map.of("line", line, "column", column))));
+        });
+    }
+
     /** Balances and running totals are not added over time. */
     private void addTotals(List<Column> figures, List<Sample> samples) {
         DatasetContract contract = editor.contract();
@@ -355,9 +389,9 @@ public final class DraftForm {
         List<String> sums = FormSummaries.having(Summary.SUM, names, summaries);
         overview.put("sums", sums);
         if (sums.size() > 1) {
-            overview.put("total", sums.get(0));
+            overview.put("total", FormHeadline.column(contract, sums));
         }
-        for (Summary balance : List.of(Summary.FIRST, Summary.LAST)) {
+        for (Summary balance : List.of(Summary.FIRST, Summary.LAST, Summary.AVERAGED)) {
             if (contract.overview().time().isPresent() && summaries.contains(balance)) {
                 overview.put(balance.name().toLowerCase(Locale.ROOT), FormSummaries.having(balance, names, summaries));
             }

@@ -2,6 +2,7 @@ package io.landfall.reading.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
@@ -233,6 +234,38 @@ class FixedFormTest {
                 TotalRules.of(draft(TITLE + TABLE.replace("Fuel", line)).contract());
 
         assertThat(rules.form().orElseThrow().takesLast(line + ", 20, EUR")).isEqualTo(isBalance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Average headcount;Hours;Pay at basic rate (EUR);Average wage (EUR)",
+        "Средняя численность (чел.);Отработано;Оклад и тариф (руб.);Средняя зарплата (руб.)"
+    })
+    void averagesAHeadcountAndLeadsWithTheMoneyOfTheTotalLine(String headers) throws IOException {
+        TotalRules rules = TotalRules.of(
+                draft(TITLE + "Indicator;Line code;" + headers + "\n" + """
+                        Managers;10;2;310;9000;4500
+                        Clerks;20;3;470;6000;2000
+                        Drivers;30;5;830;15000;3000
+                        Total;40;10;1610;30000;3000
+                        """).contract());
+        List<Column> figures = rules.contract().columns().subList(2, 6);
+
+        assertThat(figures)
+                .map(column -> rules.measure(column.name()).summary())
+                .containsExactly(
+                        Measure.Summary.AVERAGED, Measure.Summary.SUM, Measure.Summary.SUM, Measure.Summary.NONE);
+        assertThat(rules.total()).contains(figures.get(2).name());
+        assertThat(rules.form().orElseThrow().headlineLine()).contains("Total, 40");
+    }
+
+    @Test
+    void averagesALineWithAnAverageHeadcount() throws IOException {
+        DatasetContract contract =
+                draft(TITLE + TABLE.replace("Headcount", "Average headcount")).contract();
+
+        assertThat(TotalRules.of(contract).form().orElseThrow().averaged())
+                .containsExactly("Average headcount, 40, people");
     }
 
     @Test

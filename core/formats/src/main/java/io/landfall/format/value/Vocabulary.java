@@ -96,6 +96,8 @@ public final class Vocabulary {
         INCLUSION,
         CLASSIFIER,
         STANDING,
+        AVERAGED,
+        TARIFF_PAY,
         HELD,
         MOVED,
         INITIAL,

@@ -99,6 +99,7 @@ public final class FormLines {
         Map<String, List<String>> form = new TreeMap<>(Map.of("by", by, "lines", lines));
         form.put("first", FormSummaries.having(Measure.Summary.FIRST, lines, summaries));
         form.put("last", FormSummaries.having(Measure.Summary.LAST, lines, summaries));
+        form.put("averaged", FormSummaries.having(Measure.Summary.AVERAGED, lines, summaries));
         form.put("unsummed", FormSummaries.having(Measure.Summary.NONE, lines, summaries));
         return Edit.of("", Attribute.FIXED_FORM, form);
     }

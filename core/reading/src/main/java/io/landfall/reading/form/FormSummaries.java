@@ -54,9 +54,11 @@ public final class FormSummaries {
 
     private static Summary ofLine(String line) {
         boolean isLevel = Vocabulary.occursIn(Meaning.STANDING, line);
-        if (line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}")
-                || (Vocabulary.occursIn(Meaning.RATIO, line) && !isLevel)) {
+        if (line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}") || (namesRatio(line) && !isLevel)) {
             return Summary.NONE;
+        }
+        if (isAveraged(line)) {
+            return Summary.AVERAGED;
         }
         if (Vocabulary.occursIn(Meaning.INITIAL, line)) {
             return Summary.FIRST;
@@ -70,7 +72,26 @@ public final class FormSummaries {
         if (opens(header)) {
             return Summary.FIRST;
         }
+        if (isAveraged(header) && !Vocabulary.occursIn(Meaning.RUNNING, header)) {
+            return Summary.AVERAGED;
+        }
         return Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header) ? Summary.LAST : Summary.SUM;
+    }
+
+    /** Whether words name a ratio or a price. "Average headcount" is none, and neither is the pay "by tariff". */
+    public static boolean namesRatio(String name) {
+        String words = " " + Vocabulary.wordsOf(name) + " ";
+        for (Meaning amount : List.of(Meaning.AVERAGED, Meaning.TARIFF_PAY)) {
+            for (String phrase : Vocabulary.of(amount)) {
+                words = words.replace(" " + phrase + " ", " ");
+            }
+        }
+        return Vocabulary.occursIn(Meaning.RATIO, words);
+    }
+
+    /** "Wages of the average headcount" are an amount. */
+    private static boolean isAveraged(String name) {
+        return Vocabulary.occursIn(Meaning.AVERAGED, name) && !FormHeadline.isMoney(name) && !namesRatio(name);
     }
 
     private static boolean opens(String name) {

@@ -3,6 +3,7 @@ package io.landfall.totals.figure;
 import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -90,8 +91,21 @@ final class Aggregation {
                 .toList();
     }
 
-    /** The value of some of the {@link #counted} cells. */
-    Value value(List<Cell> cells) {
+    /** The rules of the lines that some cells are in; none unless it is a sum. */
+    Stream<Measure.Summary> rules(List<Cell> cells) {
+        return cells.stream()
+                .filter(any -> input.kind() == Aggregate.Kind.SUM)
+                .map(units)
+                .distinct()
+                .map(line -> rules.overTime(input.measure(), line));
+    }
+
+    /**
+     * The value of some of the {@link #counted} cells.
+     *
+     * @param periods what a mean over periods is divided by
+     */
+    Value value(List<Cell> cells, long periods) {
         if (cells.isEmpty() && input.kind() != Aggregate.Kind.COUNT) {
             return Value.NONE;
         }
@@ -108,7 +122,7 @@ final class Aggregation {
             case SUM ->
                 count.longValue() > 1 && neverAdds(found.get(0))
                         ? new Value.Missing(Message.of("figure.never-added"))
-                        : sum(cells);
+                        : sum(cells, rules.averages(input.measure(), found.get(0)) ? periods : 1);
             case AVERAGE -> mean(cells);
             case MIN -> Value.of(extremes(cells).map(BigDecimal::new).min(Comparator.naturalOrder()));
             case MAX -> Value.of(extremes(cells).map(BigDecimal::new).max(Comparator.naturalOrder()));
@@ -128,10 +142,10 @@ final class Aggregation {
                                 .contains(input.measure().summary()));
     }
 
-    private Value sum(List<Cell> cells) {
+    private Value sum(List<Cell> cells, long periods) {
         return extremes(cells).anyMatch(value -> new BigDecimal(value).abs().compareTo(CellQuery.MAX_SUMMAND) >= 0)
                 ? new Value.Missing(Message.of("figure.too-large"))
-                : Value.of(sum(cells, Total.Part::sum));
+                : Value.of(PeriodMeans.of(sum(cells, Total.Part::sum), periods));
     }
 
     private BigDecimal sum(List<Cell> cells, Function<Total.Part, BigDecimal> member) {

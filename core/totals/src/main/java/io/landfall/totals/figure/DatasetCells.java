@@ -11,9 +11,11 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -56,6 +58,9 @@ final class DatasetCells {
     /** The periods that have yearly forms of several years. */
     private final Set<List<Cell>> ofSeveralYears = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** For each period, how many periods of forms it has. */
+    private final IdentityHashMap<List<Cell>, Long> lengths = new IdentityHashMap<>();
+
     private record Index(CellQuery.Input input, List<String> groups) {}
 
     /** Runs the query. Unless it {@code needsFiles}, files share their cells. */
@@ -95,7 +100,8 @@ final class DatasetCells {
                 : sender -> filter.map(chosen -> new CellFilter(chosen, false).senderKey(sender))
                         .orElse("");
         Optional<List<Cell>> read = needsFiles ? query.read(days, period) : query.readMerged(days, period, senderKey);
-        this.counted = read.isEmpty() && !needsFiles && query.dependsOnSenders()
+        // Counted cells have lost the dates that a mean over periods needs.
+        this.counted = read.isEmpty() && !needsFiles && !rules.hasMeansOverPeriods() && query.dependsOnSenders()
                 ? new CountedCells(rows, inputs, groups, senderKey)
                         .read(senders -> query.readSenders(senders, days, period))
                 : Optional.empty();
@@ -181,18 +187,36 @@ final class DatasetCells {
         return !mixed.isEmpty();
     }
 
-    Value value(Aggregate aggregate, Selection line) {
+    /** The rules by which an aggregate is totalled over time in a line of a table. */
+    Stream<Measure.Summary> rules(Aggregate aggregate, Selection line) {
+        Aggregation aggregation = new Aggregation(rows, aggregate, keys);
+        return aggregation.rules(find(aggregate, aggregation, chosen(aggregate, line)));
+    }
+
+    boolean hasMeansOverPeriods() {
+        return rules.hasMeansOverPeriods();
+    }
+
+    /** With the line, sender or phase that an aggregate names. */
+    private Selection chosen(Aggregate aggregate, Selection line) {
+        Selection chosen =
+                aggregate.named().keySet().stream().anyMatch(keys::isOfLines) ? line.without(keys::isOfLines) : line;
+        for (Map.Entry<String, String> named : aggregate.named().entrySet()) {
+            chosen = chosen.with(named.getKey(), named.getValue());
+        }
+        return chosen;
+    }
+
+    /** If it {@code takesSums}, a mean over periods is not divided by their number. */
+    Value value(Aggregate aggregate, Selection line, boolean takesSums) {
         Optional<Message> refusal = lack.or(() -> severalYears(aggregate, line))
                 .or(() -> Optional.ofNullable(unclear.get(line.period()))
                         .map(file -> Message.of("figure.undated").with("file", file)));
         if (refusal.isPresent()) {
             return new Value.Missing(refusal.get());
         }
-        Selection chosen =
-                aggregate.named().keySet().stream().anyMatch(keys::isOfLines) ? line.without(keys::isOfLines) : line;
-        for (Map.Entry<String, String> named : aggregate.named().entrySet()) {
-            chosen = chosen.with(named.getKey(), named.getValue());
-        }
+        Selection chosen = chosen(aggregate, line);
+        long periods = takesSums ? 1 : periodsOfForms(line);
         if (!keys.isOwn() && "".equals(chosen.keys().get(FigureTable.SENDER))) {
             return Value.NONE; // two unknown senders are not the same one
         }
@@ -200,9 +224,21 @@ final class DatasetCells {
                 .filter(group -> !(group.equals(FigureTable.UNIT) ? hasUnits() : keys.knows(group)))
                 .toList();
         if (unknown.equals(List.of(FigureTable.SENDER))) {
-            return ofSenderColumns(aggregate, chosen);
+            return ofSenderColumns(aggregate, chosen, periods);
         }
-        return unknown.isEmpty() ? withRatios(aggregate, chosen) : unmatched();
+        return unknown.isEmpty() ? withRatios(aggregate, chosen, periods) : unmatched();
+    }
+
+    /** Those of any sender and line, so that the means of senders and lines add up to their totals. */
+    private long periodsOfForms(Selection line) {
+        return lengths.computeIfAbsent(
+                line.period(),
+                period -> period.stream()
+                        .map(cell -> cell.day().orElse(LocalDate.MIN))
+                        .distinct()
+                        .map(rules::periodOf)
+                        .distinct()
+                        .count());
     }
 
     /** Plans of several years add up and balances do not, but a contract takes the last value of both. */
@@ -244,14 +280,14 @@ final class DatasetCells {
     }
 
     /** A sender's part of a column is the sender's own column, if the values prove that the column is the total of these. */
-    private Value ofSenderColumns(Aggregate aggregate, Selection line) {
+    private Value ofSenderColumns(Aggregate aggregate, Selection line, long periods) {
         Map<String, String> senders = senderColumns();
         String column = summed(aggregate).orElse("");
         if (senders.isEmpty() || column.isEmpty()) {
             return unmatched();
         }
-        Function<String, Value> total = name ->
-                withRatios(aggregate.totalOf(name, aggregate.conditions()), line.without(FigureTable.SENDER::equals));
+        Function<String, Value> total = name -> withRatios(
+                aggregate.totalOf(name, aggregate.conditions()), line.without(FigureTable.SENDER::equals), periods);
         Function<Stream<String>, Optional<BigDecimal>> sum = names ->
                 names.flatMap(name -> total.apply(name).number().stream()).reduce(BigDecimal::add);
         Value whole = total.apply(column);
@@ -272,7 +308,7 @@ final class DatasetCells {
     }
 
     /** The total of a form's ratio is the ratio of its totals. */
-    private Value withRatios(Aggregate aggregate, Selection line) {
+    private Value withRatios(Aggregate aggregate, Selection line, long periods) {
         if (aggregate
                 .gaps()
                 .filter(gaps ->
@@ -289,16 +325,17 @@ final class DatasetCells {
         Optional<String> ratio =
                 summed(aggregate).filter(column -> lines.size() == 1 && formulas.calculates(lines.get(0), column));
         if (ratio.isEmpty()) {
-            return aggregation.value(found);
+            return aggregation.value(found, periods);
         }
         List<Aggregate.Condition> kept = aggregate.conditions().stream()
                 .filter(condition -> !condition.readsOnly(keys.columns(GroupKeys.OWN_LINE)))
                 .toList();
         Selection allLines = line.without(group -> keys.isOfLines(group) || group.equals(FigureTable.UNIT));
+        long divisor = PeriodMeans.takesSums(formulas, lines.get(0), ratio.get()) ? 1 : periodsOfForms(line);
         return formulas.total(lines.get(0), ratio.get(), (name, column) -> {
                     Aggregate input = aggregate.totalOf(column, kept);
                     Aggregation plain = new Aggregation(rows, input, keys);
-                    return plain.value(find(input, plain, allLines.with(GroupKeys.OWN_LINE, name)))
+                    return plain.value(find(input, plain, allLines.with(GroupKeys.OWN_LINE, name)), divisor)
                             .number();
                 })
                 .map(Value::of)

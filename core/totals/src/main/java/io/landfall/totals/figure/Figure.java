@@ -98,6 +98,17 @@ public record Figure(
         return leaves.get(root) instanceof Aggregate aggregate ? aggregate.unit() : "";
     }
 
+    /** Those in a part of its formula, also through named figures. */
+    Stream<Aggregate> aggregatesIn(Node part) {
+        Leaf leaf = leaves.get(part);
+        if (leaf instanceof Named named) {
+            return named.figure().all(Aggregate.class);
+        }
+        return leaf instanceof Aggregate aggregate
+                ? Stream.of(aggregate)
+                : part.parts().stream().flatMap(this::aggregatesIn);
+    }
+
     <T extends Leaf> Stream<T> all(Class<T> kind) {
         return leaves.values().stream()
                 .flatMap(leaf -> leaf instanceof Named named

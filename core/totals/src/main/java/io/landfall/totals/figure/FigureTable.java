@@ -4,10 +4,14 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.math.BigDecimal;
@@ -166,7 +170,11 @@ public final class FigureTable {
                                 keys,
                                 IntStream.range(0, figures.size())
                                         .mapToObj(i -> refusals.get(i)
-                                                .orElseGet(() -> value(figures.get(i), line, cells, covered)))
+                                                .orElseGet(() -> new Calculation(line, cells, covered)
+                                                        .value(
+                                                                figures.get(i),
+                                                                figures.get(i).root(),
+                                                                false)))
                                         .toList()));
                     });
         }
@@ -199,7 +207,7 @@ public final class FigureTable {
     }
 
     private Stream<StatedUnit> units(Aggregate aggregate) {
-        return Objects.requireNonNull(datasets.get(aggregate.dataset())).units(aggregate);
+        return cellsOf(aggregate).units(aggregate);
     }
 
     /** A form counts whole or not at all, so it is compared with its own months, wherever the chosen days cut them. */
@@ -224,21 +232,64 @@ public final class FigureTable {
                 .reduce(Comparator.comparingInt(any -> 0), Comparator::thenComparing);
     }
 
-    private Value value(Figure figure, Selection line, List<Cell> cells, Days covered) {
-        return Evaluator.evaluate(
-                figure.root(),
-                node -> Optional.ofNullable(figure.leaves().get(node)).map(leaf -> {
-                    if (leaf instanceof Aggregate aggregate) {
-                        DatasetCells read = Objects.requireNonNull(datasets.get(aggregate.dataset()));
-                        return read.value(aggregate, read.equals(own) ? line : matched(read, line, cells, covered));
-                    }
-                    return leaf instanceof Figure.Named named
-                            ? value(named.figure(), line, cells, covered)
-                            : Aggregation.only(cells.stream()
-                                    .map(Cell::file)
-                                    .distinct()
-                                    .map(file -> parameter(file, node.text())));
-                }));
+    /** The figures of one line of a table. */
+    private final class Calculation {
+        private final Selection line;
+        private final List<Cell> cells;
+        private final Days covered;
+
+        Calculation(Selection line, List<Cell> cells, Days covered) {
+            this.line = line;
+            this.cells = cells;
+            this.covered = covered;
+        }
+
+        /** The value of a part of a figure. For {@code takesSums} see {@link PeriodMeans}. */
+        Value value(Figure figure, Node part, boolean takesSums) {
+            return Evaluator.evaluate(
+                    part,
+                    node -> !takesSums && dividesSumAndMean(figure, node)
+                            ? Optional.of(value(figure, node, true))
+                            : Optional.ofNullable(figure.leaves().get(node)).map(leaf -> value(leaf, node, takesSums)));
+        }
+
+        private Value value(Figure.Leaf leaf, Node node, boolean takesSums) {
+            if (leaf instanceof Aggregate aggregate) {
+                DatasetCells read = cellsOf(aggregate);
+                return read.value(aggregate, lineIn(read), takesSums);
+            }
+            return leaf instanceof Figure.Named named
+                    ? value(named.figure(), named.figure().root(), takesSums)
+                    : Aggregation.only(
+                            cells.stream().map(Cell::file).distinct().map(file -> parameter(file, node.text())));
+        }
+
+        /** Whether one side of a division has only sums, and the other has a mean over periods. */
+        private boolean dividesSumAndMean(Figure figure, Node node) {
+            if (node.kind() != Kind.SIGN
+                    || !node.text().equals("/")
+                    || datasets.values().stream().noneMatch(DatasetCells::hasMeansOverPeriods)) {
+                return false;
+            }
+            List<List<Measure.Summary>> sides =
+                    node.parts().stream().map(side -> rules(figure, side)).toList();
+            return PeriodMeans.takesSums(sides.stream().flatMap(List::stream).toList())
+                    && sides.stream().noneMatch(PeriodMeans::takesSums);
+        }
+
+        private List<Measure.Summary> rules(Figure figure, Node part) {
+            return figure.aggregatesIn(part)
+                    .flatMap(aggregate -> cellsOf(aggregate).rules(aggregate, lineIn(cellsOf(aggregate))))
+                    .toList();
+        }
+
+        private Selection lineIn(DatasetCells read) {
+            return read.equals(own) ? line : matched(read, line, cells, covered);
+        }
+    }
+
+    private DatasetCells cellsOf(Aggregate aggregate) {
+        return Objects.requireNonNull(datasets.get(aggregate.dataset()));
     }
 
     /** The same line in another dataset. Files stand for their months and senders. */

@@ -16,7 +16,7 @@ public record CountedTimes(String value, String time, String among) {
         return switch (summary) {
             case FIRST -> time + " = " + filled("min", "");
             case LAST -> time + " = " + filled("max", "");
-            case SUM, MEAN, NONE -> "true";
+            case SUM, AVERAGED, MEAN, NONE -> "true";
         };
     }
 
@@ -26,7 +26,7 @@ public record CountedTimes(String value, String time, String among) {
         return switch (summary) {
             case FIRST -> filled("max", " ORDER BY " + time + " ASC" + before);
             case LAST -> filled("min", " ORDER BY " + time + " DESC" + before);
-            case SUM, MEAN, NONE -> "CAST(NULL AS BIGINT)";
+            case SUM, AVERAGED, MEAN, NONE -> "CAST(NULL AS BIGINT)";
         };
     }
 

@@ -80,7 +80,7 @@ public final class Labels {
     private boolean addsUp(Column column) {
         return switch (source.rules().measure(column.name()).summary()) {
             case SUM -> true;
-            case FIRST, LAST, MEAN -> false;
+            case FIRST, LAST, AVERAGED, MEAN -> false;
             case NONE ->
                 !(SummedHeaders.isNeverSummed(column.title())
                         || (source.isRecording() && !SummedHeaders.isSummed(column.title()))

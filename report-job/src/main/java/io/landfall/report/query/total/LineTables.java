@@ -3,16 +3,20 @@ package io.landfall.report.query.total;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.message.Message;
 import io.landfall.report.query.source.Labels;
 import io.landfall.report.query.source.ReportSource;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,9 +38,12 @@ final class LineTables {
     /** By column, and by the key of their line. */
     private final Map<String, Map<String, List<Cell>>> numbers = new LinkedHashMap<>();
 
+    /** The dates of the forms, by whether they are before the period. */
+    private final Map<Boolean, Set<LocalDate>> days = new HashMap<>();
+
     private int parts;
 
-    private record Cell(String sender, boolean isBefore, boolean isCompared, String line, Total total) {}
+    private record Cell(String sender, boolean isBefore, boolean isCompared, String line, LocalDate day, Total total) {}
 
     private LineTables(ReportSource source, SummedRows rows, SumTables sums) {
         this.source = source;
@@ -72,6 +79,7 @@ final class LineTables {
                             rows.isBefore(file),
                             !sums.uncompared().contains(sender),
                             line,
+                            file.day().orElse(LocalDate.MIN),
                             source.rules().total(measure, line, sender, part));
                 })
                 .collect(Collectors.groupingBy(cell -> FixedForm.key(cell.line())));
@@ -116,29 +124,48 @@ final class LineTables {
                 .orElseThrow()
                 .inOrder(cellsOf(column, own).map(Cell::line).distinct().toList())) {
             String line = spellings.get(0);
-            Optional<BigDecimal> total = formulas.shown(line, column, totals(own, false));
+            boolean takesSums = PeriodMeans.takesSums(formulas, line, column);
+            Optional<BigDecimal> total = formulas.shown(line, column, totals(own, false, takesSums));
             table.add(RowFactory.create(
                     parts,
                     figure,
                     sender.isEmpty() ? null : sender,
-                    total.filter(any -> formulas.calculates(line, column))
+                    total.filter(value -> formulas.calculates(line, column)
+                                    || (source.rules().averages(measure, line)
+                                            && value.stripTrailingZeros().scale() > digits))
                             .map(BigDecimal::scale)
                             .orElse(digits),
                     line,
                     total.orElse(null),
-                    formulas.shown(line, column, totals(own, true)).orElse(null),
+                    formulas.shown(line, column, totals(own, true, takesSums)).orElse(null),
                     SumTables.change(
-                            formulas.total(line, column, totals(compared, false)),
-                            formulas.total(line, column, totals(compared, true)))));
+                            formulas.total(line, column, totals(compared, false, takesSums)),
+                            formulas.total(line, column, totals(compared, true, takesSums)))));
         }
     }
 
-    private BiFunction<String, String, Optional<BigDecimal>> totals(Predicate<Cell> wanted, boolean isBefore) {
+    private BiFunction<String, String, Optional<BigDecimal>> totals(
+            Predicate<Cell> wanted, boolean isBefore, boolean takesSums) {
         return (line, column) ->
                 numbers.getOrDefault(column, Map.of()).getOrDefault(FixedForm.key(line), List.of()).stream()
                         .filter(wanted.and(cell -> cell.isBefore() == isBefore))
                         .map(Cell::total)
                         .reduce(Total::plus)
+                        .map(total -> takesSums ? total.undivided() : total.plus(periods(line, column, isBefore)))
                         .flatMap(Total::value);
+    }
+
+    /** Those of all senders and lines, if a line takes the mean over them. */
+    private Total periods(String line, String column, boolean isBefore) {
+        return days
+                .computeIfAbsent(
+                        isBefore,
+                        any -> numbers.keySet().stream()
+                                .flatMap(number -> cellsOf(number, cell -> cell.isBefore() == isBefore))
+                                .map(Cell::day)
+                                .collect(Collectors.toSet()))
+                .stream()
+                .map(day -> source.rules().periodFor(source.rules().measure(column), line, day))
+                .reduce(Total.NONE, Total::plus);
     }
 }

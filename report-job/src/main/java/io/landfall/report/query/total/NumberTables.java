@@ -132,7 +132,7 @@ final class NumberTables {
                 figures.containsKey(column) ? source.rules().measure(column).summary() : Measure.Summary.NONE;
         Column replaced = switch (summary) {
             case FIRST, LAST -> replacedOn(column, summary);
-            case SUM, MEAN, NONE -> lit(null).cast("date");
+            case SUM, AVERAGED, MEAN, NONE -> lit(null).cast("date");
         };
         TotalRules rules = source.rules();
         if (rules.form().isPresent() && figures.containsKey(column)) {

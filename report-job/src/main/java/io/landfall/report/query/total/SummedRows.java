@@ -228,7 +228,8 @@ final class SummedRows {
     private List<Cell> cellsOf(Dataset<Row> some) {
         List<Figure> figures =
                 Stream.concat(measures().stream(), Stream.of(Figure.ofRows())).toList();
-        boolean needsTime = figures.stream().map(Figure::measure).anyMatch(rules::takesOneTime);
+        boolean needsTime = rules.hasMeansOverPeriods()
+                || figures.stream().map(Figure::measure).anyMatch(rules::takesOneTime);
         List<Cell> found = new ArrayList<>();
         for (PartQuery.Group group : new Figures(rules, some)
                 .by(

@@ -122,7 +122,7 @@ public final class TotalTables {
         UnitTotals units = counted.get();
         return switch (source.rules().measure(column.name()).summary()) {
             case SUM, NONE -> units.warning(title);
-            case FIRST, LAST, MEAN ->
+            case FIRST, LAST, AVERAGED, MEAN ->
                 Optional.of(Message.of("totals.mixed")
                                 .with("column", title)
                                 .with(

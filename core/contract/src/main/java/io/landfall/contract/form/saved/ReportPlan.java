@@ -212,6 +212,9 @@ public record ReportPlan(
                     if (declared.first().contains(column)) {
                         yield Message.of("totals.first").with("column", name);
                     }
+                    if (declared.averaged().contains(column)) {
+                        yield Message.of("totals.averaged").with("column", name);
+                    }
                     if (declared.yearToDate().contains(column)) {
                         yield Message.of("totals.year-to-date").with("column", name);
                     }

@@ -55,6 +55,7 @@ public final class CodeQuestion {
                 && column.maximum().isEmpty()
                 && !contract.overview().sums().contains(column.name())
                 && !summaries.first().contains(column.name())
+                && !summaries.averaged().contains(column.name())
                 && !summaries.last().contains(column.name())
                 && !summaries.means().containsKey(column.name())
                 && !summaries.means().containsValue(column.name());

@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * @param first the lines of which the first period counts, such as an opening balance
  * @param last the lines that are not added over time, such as a headcount
  * @param unsummed the lines that are never added, such as a share
+ * @param averaged the lines that take the mean over periods, such as an average headcount
  * @param months the length of the period of one form; 0 for less than a month
  * @param formulas the texts of its {@link FormFormula}s
+ * @param headline the figure that stands for the whole form
  */
 public record FixedForm(
         List<String> by,
@@ -32,11 +34,18 @@ public record FixedForm(
         List<String> first,
         List<String> last,
         List<String> unsummed,
+        List<String> averaged,
         int months,
-        List<String> formulas) {
+        List<String> formulas,
+        @Harmless Headline headline) {
     public static final String PROPERTY = "landfall.fixedForm";
 
     private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");
+
+    /** A cell of the form. An empty part is not chosen. */
+    public record Headline(String line, String column) {
+        public static final Headline NONE = new Headline("", "");
+    }
 
     public FixedForm {
         by = List.copyOf(by);
@@ -44,7 +53,20 @@ public record FixedForm(
         first = List.copyOf(first);
         last = List.copyOf(last);
         unsummed = List.copyOf(unsummed);
+        averaged = List.copyOf(averaged);
         formulas = List.copyOf(formulas);
+    }
+
+    /** Without means and a headline. */
+    public FixedForm(
+            List<String> by,
+            List<String> lines,
+            List<String> first,
+            List<String> last,
+            List<String> unsummed,
+            int months,
+            List<String> formulas) {
+        this(by, lines, first, last, unsummed, List.of(), months, formulas, Headline.NONE);
     }
 
     /** Equal for the spellings of a line: without case, spaces, punctuation and leading zeros. */
@@ -66,6 +88,15 @@ public record FixedForm(
         return has(last, line);
     }
 
+    public boolean averages(String line) {
+        return has(averaged, line);
+    }
+
+    /** The line of its headline, if one is chosen and still there. */
+    public Optional<String> headlineLine() {
+        return headline.line.isEmpty() ? Optional.empty() : line(headline.line);
+    }
+
     public boolean neverAdds(String line) {
         return has(unsummed, line);
     }
@@ -78,7 +109,10 @@ public record FixedForm(
         if (takesFirst(line)) {
             return "first";
         }
-        return takesLast(line) ? "last" : "sum";
+        if (takesLast(line)) {
+            return "last";
+        }
+        return averages(line) ? "averaged" : "sum";
     }
 
     /** The first day of the period of a form that has this date. */
@@ -88,7 +122,7 @@ public record FixedForm(
 
     /** The lines of all its lists, each once. */
     public List<String> named() {
-        return inOrder(Stream.of(lines, first, last, unsummed)
+        return inOrder(Stream.of(lines, first, last, unsummed, averaged)
                         .flatMap(List::stream)
                         .toList())
                 .stream()
@@ -103,7 +137,11 @@ public record FixedForm(
 
     /** The lines by the keys of their names, and of those parts of them that no other line has, such as a code. */
     public Map<String, String> linesByKey() {
-        List<String> all = named();
+        return byKey(named());
+    }
+
+    /** The same for some lines, such as those of a section. */
+    static Map<String, String> byKey(List<String> all) {
         Map<String, String> found = new HashMap<>();
         for (String line : all) {
             String leading = "";

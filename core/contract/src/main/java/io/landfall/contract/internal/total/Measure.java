@@ -30,6 +30,8 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
         LAST,
         /** The same for the first time. */
         FIRST,
+        /** Of a form: the sum, divided by the number of periods that any sender has. */
+        AVERAGED,
         /** The sum of value × weight over the sum of the weights, in the rows that have both. */
         MEAN,
         /** It has no total, unless a person asks for its sum. */
@@ -50,6 +52,7 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
                 isYearToDate
                         ? Message.of("totals.year-to-date").with("column", title)
                         : Message.of("totals.last").with("column", title);
+            case AVERAGED -> Message.of("totals.averaged").with("column", title);
             case MEAN -> Message.of("totals.mean").with("column", title);
             case SUM, NONE -> Message.text(title);
         };

@@ -6,12 +6,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The summary of some rows. A database adds up rows of one file and time, {@link TotalRules#total(Measure, String, Part)} takes each
  * result, and {@link #plus} combines them in any order.
  *
- * @param parts by sender, if only each sender's first or last time counts
+ * @param parts by sender, if only each sender's first or last time counts; by period, for a mean over periods
  */
 public record Total(boolean isMean, Map<String, Part> parts) {
 
@@ -27,6 +28,9 @@ public record Total(boolean isMean, Map<String, Part> parts) {
 
     /** Begins the key of a sender whose first time counts. */
     private static final String FIRST = "\n<";
+
+    /** Begins the key of a period that a mean is divided by. */
+    private static final String PERIOD = "\n/";
 
     /**
      * Rows of one time.
@@ -61,6 +65,11 @@ public record Total(boolean isMean, Map<String, Part> parts) {
         return new Total(measure.summary() == Measure.Summary.MEAN, Map.of(FIRST + sender, part));
     }
 
+    /** Of rows of one period, in a mean over periods. */
+    static Total ofPeriod(long period, Part part) {
+        return new Total(false, Map.of(PERIOD + period, Part.ZERO.plus(part)));
+    }
+
     /** Has a value only as long as it is that of one row. */
     static Total single(Part part) {
         return new Total(false, Map.of(SINGLE, new Part(0, Math.max(1, part.rows), part.sum, part.weight)));
@@ -77,8 +86,11 @@ public record Total(boolean isMean, Map<String, Part> parts) {
     public Total minus(Total group) {
         Part gone = group.whole();
         return new Total(
-                isMean,
-                Map.of(ALL_SENDERS, whole().plus(new Part(0, -gone.rows, gone.sum.negate(), gone.weight.negate()))));
+                        isMean,
+                        Map.of(
+                                ALL_SENDERS,
+                                whole().plus(new Part(0, -gone.rows, gone.sum.negate(), gone.weight.negate()))))
+                .overPeriodsOf(this);
     }
 
     /** What of it counts in a total of more rows: an item that a sender's last snapshot lacks has nothing left. */
@@ -86,7 +98,23 @@ public record Total(boolean isMean, Map<String, Part> parts) {
         Map<String, Part> counted = new HashMap<>(parts);
         counted.entrySet()
                 .removeIf(part -> all.parts.getOrDefault(part.getKey(), part.getValue()).asOf != part.getValue().asOf);
-        return new Total(isMean, Collections.unmodifiableMap(counted));
+        return new Total(isMean, Collections.unmodifiableMap(counted)).overPeriodsOf(all);
+    }
+
+    /** A mean over periods also counts those in which only others have rows, so that the parts add up to the whole. */
+    public Total overPeriodsOf(Total all) {
+        Map<String, Part> wider = new HashMap<>(parts);
+        all.periods().forEach(period -> wider.putIfAbsent(period, Part.ZERO));
+        return new Total(isMean, Collections.unmodifiableMap(wider));
+    }
+
+    private Stream<String> periods() {
+        return parts.keySet().stream().filter(key -> key.startsWith(PERIOD));
+    }
+
+    /** With the sum of the periods in place of their mean; see {@link PeriodMeans}. */
+    public Total undivided() {
+        return periods().findAny().isEmpty() ? this : new Total(isMean, Map.of(ALL_SENDERS, whole()));
     }
 
     /** With the same times, and no rows. */
@@ -105,7 +133,8 @@ public record Total(boolean isMean, Map<String, Part> parts) {
     public Optional<BigDecimal> value() {
         Part whole = whole();
         if (!isMean) {
-            return Optional.of(whole.sum).filter(any -> whole.rows <= 1 || !parts.containsKey(SINGLE));
+            return Optional.of(PeriodMeans.of(whole.sum, periods().count()))
+                    .filter(any -> whole.rows <= 1 || !parts.containsKey(SINGLE));
         }
         return whole.weight.signum() == 0
                 ? Optional.empty()

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.total;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Version;
@@ -124,8 +125,9 @@ public final class TotalRules {
     /** The numbers that have a total, the dataset's total first. */
     public List<Measure> measures() {
         OverviewColumns overview = contract.overview();
-        return Stream.of(
+        List<String> columns = Stream.of(
                         overview.sums().stream(),
+                        overview.summaries().averaged().stream(),
                         overview.summaries().last().stream(),
                         overview.summaries().first().stream(),
                         contract.columns().stream()
@@ -133,15 +135,25 @@ public final class TotalRules {
                                 .filter(overview.summaries().means()::containsKey))
                 .flatMap(Function.identity())
                 .distinct()
+                .toList();
+        return Stream.concat(form().flatMap(form -> headline(form, columns)).stream(), columns.stream())
+                .distinct()
                 .map(this::measure)
                 .toList();
     }
 
+    /** The chosen column, or else the first one that the chosen line has. */
+    private Optional<String> headline(FixedForm form, List<String> columns) {
+        Optional<String> line = form.headlineLine();
+        return Stream.concat(Stream.of(form.headline().column()).filter(columns::contains), columns.stream())
+                .filter(column -> line.isEmpty()
+                        || contract.get(ContractKeys.FORM_SECTIONS).has(line.get(), column))
+                .findFirst();
+    }
+
     /** The column of the dataset's total. */
     public Optional<String> total() {
-        return contract.overview()
-                .total()
-                .or(() -> measures().stream().map(Measure::column).findFirst());
+        return measures().stream().map(Measure::column).findFirst();
     }
 
     /** The total of some rows of one file. If {@link #takesOneTime}, they must have one time. */
@@ -157,12 +169,33 @@ public final class TotalRules {
         if (neverAdds(unit)) {
             return Total.single(rows);
         }
+        if (averages(measure, unit)) {
+            return Total.ofPeriod(periodOf(rows.asOf()), rows);
+        }
         if (takesFirst(measure, unit)) {
             return Total.first(measure, sender, rows);
         }
         return takesLast(measure, unit)
                 ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(groupOfLast(measure, sender, rows), rows))
                 : Total.plain(measure, rows);
+    }
+
+    /** What some rows add to the total of another line: nothing but a period, if that line takes the mean over periods. */
+    public Total periodFor(Measure measure, String line, LocalDate day) {
+        return averages(measure, line) ? Total.ofPeriod(periodOf(day), Total.Part.ZERO) : Total.NONE;
+    }
+
+    /** Equal for the dates of the forms of one period. */
+    public long periodOf(LocalDate day) {
+        return form().filter(form -> form.months() > 0).isPresent()
+                ? day.withDayOfMonth(1).toEpochDay()
+                : day.toEpochDay();
+    }
+
+    private long periodOf(long micros) {
+        return micros == Long.MIN_VALUE
+                ? periodOf(LocalDate.MIN)
+                : periodOf(LocalDate.ofEpochDay(Math.floorDiv(micros, MICROS_PER_DAY)));
     }
 
     /** Of the rows in a group, only the last count: those of a sender, and of one year for a year to date. Its time is in microseconds. */
@@ -205,7 +238,7 @@ public final class TotalRules {
     public boolean takesLast(Measure measure, String unit) {
         return !takesFirst(measure, unit)
                 && (takesOneTime(measure)
-                        || (time().isPresent()
+                        || (followsLines(measure)
                                 && form().filter(form -> form.takesLast(unit)).isPresent()));
     }
 
@@ -213,8 +246,41 @@ public final class TotalRules {
     public boolean takesFirst(Measure measure, String unit) {
         return takesOneTime(measure)
                 ? measure.summary() == Measure.Summary.FIRST
-                : time().isPresent()
+                : followsLines(measure)
                         && form().filter(form -> form.takesFirst(unit)).isPresent();
+    }
+
+    public boolean hasMeansOverPeriods() {
+        return !contract.overview().summaries().averaged().isEmpty()
+                || form().filter(form -> !form.averaged().isEmpty()).isPresent();
+    }
+
+    /** Whether a number takes the mean over periods in a line of a form. */
+    public boolean averages(Measure measure, String line) {
+        return hasMeansOverPeriods() && overTime(measure, line) == Measure.Summary.AVERAGED;
+    }
+
+    /** The rule of a number in a line of a form: that of its column, unless this is a plain sum. */
+    public Measure.Summary overTime(Measure measure, String line) {
+        if (neverAdds(line)) {
+            return Measure.Summary.NONE;
+        }
+        if (takesFirst(measure, line)) {
+            return Measure.Summary.FIRST;
+        }
+        if (takesLast(measure, line)) {
+            return Measure.Summary.LAST;
+        }
+        return measure.summary() == Measure.Summary.SUM
+                        && time().isPresent()
+                        && !measure.equals(Measure.ROWS)
+                        && form().filter(form -> form.averages(line)).isPresent()
+                ? Measure.Summary.AVERAGED
+                : measure.summary();
+    }
+
+    private boolean followsLines(Measure measure) {
+        return time().isPresent() && measure.summary() != Measure.Summary.AVERAGED;
     }
 
     public Measure measure(String column) {
@@ -244,6 +310,9 @@ public final class TotalRules {
     private Measure.Summary summary(String column, Summaries declared) {
         if (declared.means().containsKey(column)) {
             return Measure.Summary.MEAN;
+        }
+        if (declared.averaged().contains(column)) {
+            return isSnapshots() || time().isEmpty() ? Measure.Summary.SUM : Measure.Summary.AVERAGED;
         }
         if (declared.first().contains(column)) {
             return isSnapshots() ? Measure.Summary.SUM : Measure.Summary.FIRST;

@@ -23,7 +23,7 @@ public final class PriceWeights {
         }
         int place = contract.indexOf(column);
         if (place < 0
-                || Stream.of(contract.overview().sums(), declared.first(), declared.last())
+                || Stream.of(contract.overview().sums(), declared.first(), declared.last(), declared.averaged())
                         .anyMatch(totals -> totals.contains(column))
                 || !isPrice(contract.columns().get(place))) {
             return Optional.empty();
