@@ -4,30 +4,33 @@
 @import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-!{var periods = table.periods().stream().filter(table::hasRows).toList(); var senders = table.senders(); var columns = table.formColumns(); String chosen = table.column().orElseThrow();}
-@if(!columns.isEmpty())
+!{var periods = table.periods().stream().filter(table::hasRows).toList(); var senders = table.senders(); var sections = table.formTables(); String chosen = table.column().orElseThrow();}
+@if(!sections.isEmpty())
   <section id="whole-form">
     <h2>${texts.get("overview.form.whole")}</h2>
     @for(LocalDate period : periods)
       <details id="form-${period.toString()}" open="${period.equals(periods.get(periods.size() - 1))}">
         <summary>${table.title(period, texts)}</summary>
         @template.remarks(texts, table.remarks(Optional.empty(), Optional.of(period)))
-        <div class="wide" tabindex="0" role="region" aria-label="${texts.get("overview.form.whole")}: ${table.title(period, texts)}">
-          <table>
-            <thead><tr>
-              <td></td>
-              @for(String column : columns)<th scope="col" class="number"><bdi>${table.totals().formulas().title(column)}</bdi></th>@endfor
-            </tr></thead>
-            <tbody>
-              @for(String line : table.totals().formLines())
-                <tr>
-                  <th scope="row"><bdi>${line}</bdi></th>
-                  @for(String column : columns)<td class="number">${table.totals().line(line, column, Optional.empty(), period).map(texts::number).orElse("–")}</td>@endfor
-                </tr>
-              @endfor
-            </tbody>
-          </table>
-        </div>
+        @for(var section : sections)
+          @if(!section.name().isEmpty())<h3><bdi>${section.name()}</bdi></h3>@endif
+          <div class="wide" tabindex="0" role="region" aria-label="${section.name().isEmpty() ? texts.get("overview.form.whole") : section.name()}: ${table.title(period, texts)}">
+            <table>
+              <thead><tr>
+                <td></td>
+                @for(String header : section.headers().values())<th scope="col" class="number"><bdi>${header}</bdi></th>@endfor
+              </tr></thead>
+              <tbody>
+                @for(String line : section.lines())
+                  <tr>
+                    <th scope="row"><bdi>${line}</bdi></th>
+                    @for(String column : section.headers().keySet())<td class="number">${table.totals().line(line, column, Optional.empty(), period).map(texts::number).orElse("–")}</td>@endfor
+                  </tr>
+                @endfor
+              </tbody>
+            </table>
+          </div>
+        @endfor
       </details>
     @endfor
   </section>

@@ -283,7 +283,22 @@ class OneTotalTest {
         store("South", "2026-02-28T12:00", "", "('Wages', 30, 1), ('Staff', 6, 1)");
 
         // (4 + 5 + 6) / 2 months, of which South has 6 / 2
-        assertThat(overview()).contains("Staff, February 2026 11", "Staff, all time 7.5", "4 5 4.5", "6 3");
+        assertThat(overview())
+                .contains("Staff , February 2026 11", "Staff , all periods 7.5", "North 4 5 4.5", "South missing 6 3");
+    }
+
+    @Test
+    void showsEachSectionUnderItsOwnHeaders() throws Exception {
+        start(
+                "additions",
+                "sums: [amount, price], total: amount",
+                "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Hired]}}\n",
+                "  - {property: landfall.formSections, value: [{name: Pay, headers: {item: Line, amount: Fund}, lines: [Wages]},"
+                        + " {name: Moves, headers: {item: Line, price: People}, lines: [Hired]}]}\n");
+        store("North", "2026-02-28T12:00", "", "('Wages', 20, null), ('Hired', null, 2)");
+        store("South", "2026-02-28T12:00", "", "('Wages', 90, null), ('Hired', null, 3), ('Left', null, 4)");
+
+        assertThat(overview()).contains("Pay Fund Wages 110 Moves People Hired 5 Left 4");
     }
 
     @Test

@@ -94,6 +94,15 @@ public final class MarkedForm {
                 .findFirst();
     }
 
+    /** Where its figures read another column than they name. */
+    public List<Message> notes() {
+        return marks.stream()
+                .flatMap(mark -> mark.as(FormMark.Calculated.class))
+                .flatMap(calculated -> calculated.figure().notes().stream())
+                .distinct()
+                .toList();
+    }
+
     /** The form that this template makes of the standard one. */
     public FormFolder over(FormFolder standard) {
         FormFile file = standard.file();

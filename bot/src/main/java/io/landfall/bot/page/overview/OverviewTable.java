@@ -10,7 +10,6 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Days;
-import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -117,10 +116,8 @@ public record OverviewTable(
                 .filter(any -> !totals.formulas().calculates(line, column.orElseThrow()));
     }
 
-    /** The columns of a form with formulas, if it has several. */
-    public List<String> formColumns() {
-        List<String> columns = totals.formulas().columns();
-        return FormFormulas.areIn(contract) && columns.size() > 1 ? columns : List.of();
+    public List<FormTable> formTables() {
+        return FormTable.of(totals);
     }
 
     /** The rows of the total of a unit or line, for a sender or all, in a period or all. */

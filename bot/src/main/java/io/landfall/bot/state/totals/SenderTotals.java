@@ -3,6 +3,7 @@ package io.landfall.bot.state.totals;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -151,6 +153,18 @@ public final class SenderTotals {
     /** The declared lines of a form, and then the new ones. */
     public List<String> formLines() {
         return Stream.concat(formulas.lines().stream(), summed.lines().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The same with the new lines that have figures in some columns. */
+    public List<String> formLines(Collection<String> columns) {
+        return Stream.concat(
+                        formulas.lines().stream(),
+                        columns.stream()
+                                .filter(column ->
+                                        formulas.rules().measure(column).summary() != Measure.Summary.NONE)
+                                .flatMap(column -> otherColumns.getOrDefault(column, this).summed.lines().stream()))
                 .distinct()
                 .toList();
     }

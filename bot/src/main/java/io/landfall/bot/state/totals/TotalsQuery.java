@@ -1,6 +1,7 @@
 package io.landfall.bot.state.totals;
 
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.Span;
@@ -59,7 +60,9 @@ final class TotalsQuery {
             return new SenderTotals(rules, periods, none, rules.time().isPresent() || rules.isSnapshots(), displaced);
         }
         SenderTotals totals = addUp(table.get(), column, displaced);
-        if (column.isPresent() && FormFormulas.areIn(contract)) {
+        if (column.isPresent()
+                && (FormFormulas.areIn(contract)
+                        || !contract.get(ContractKeys.FORM_SECTIONS).all().isEmpty())) {
             for (Measure other : rules.measures()) {
                 if (!other.column().equals(column.get())) {
                     totals.addColumn(other.column(), addUp(table.get(), Optional.of(other.column()), List.of()));

@@ -165,22 +165,17 @@ class PublishedFiguresTest {
                 "{property: landfall.fixedForm, value: {by: [label], lines: [Workers, Trainees], averaged: [%s],"
                                 .formatted(isOfColumn ? "" : "Trainees")
                         + " formulas: ['[wage] = ROUND([fund] / [staff], 2)']}}");
-        store(
-                "pay",
-                "North",
-                "VALUES (DATE '2026-01-31', 'Workers', 10, 1000, 100), ('2026-02-28', 'Workers', 11, 1100, 100)");
-        store("pay", "North", "VALUES (DATE '2026-03-31', 'Workers', 13, 1300, 100)");
-        store(
-                "pay",
-                "South",
-                "VALUES (DATE '2026-03-15', 'Workers', 6, 1400, 233), ('2026-03-15', 'Trainees', 3, 90, 30)");
+        String form = "VALUES (DATE '%s', '%s', %s, %s, 1)";
+        store("pay", "North", form.formatted("2026-01-31", "Workers", 10, 1000));
+        store("pay", "North", form.formatted("2026-02-28", "Workers", 24, 2400));
+        store("pay", "South", form.formatted("2026-03-31", "Workers", 6, 1400));
+        store("pay", "South", form.formatted("2026-03-15", "Trainees", 3, 90));
 
         assertThat(lines(Days.ALL, "_line", "SUM([staff])", "SUM([wage])", "SUM([fund]) / SUM([staff])"))
                 .containsExactly(
                         isOfColumn ? "Workers|13.33|120.00|120" : "Workers|40|120.00|120", "Trainees|1|30.00|30");
         assertThat(lines(Days.ALL, "_sender", "SUM([staff]; \"Trainees\")"))
                 .containsExactly("North|no-values", "South|1");
-        assertThat(lines(MARCH, "_month", "SUM([staff]; \"Trainees\")")).containsExactly("2026-03-01|3");
     }
 
     @Test

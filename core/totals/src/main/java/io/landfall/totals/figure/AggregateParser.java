@@ -4,12 +4,14 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.Evaluator;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -21,15 +23,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reads what stands between the brackets of an aggregate.
  *
  * @param own the figure's dataset
  * @param read the aggregate's dataset
+ * @param notes takes each {@linkplain Figure#notes note}
  */
-record AggregateParser(DatasetContract own, DatasetContract read, Function<Node, DatasetContract> datasets) {
+record AggregateParser(
+        DatasetContract own, DatasetContract read, Function<Node, DatasetContract> datasets, Consumer<Message> notes) {
 
     static boolean isCondition(Node node) {
         return node.kind() == Kind.TEXT
@@ -59,25 +65,110 @@ record AggregateParser(DatasetContract own, DatasetContract read, Function<Node,
         Aggregate.Kind kind = Aggregate.Kind.valueOf(call.text());
         boolean countsRows =
                 kind == Aggregate.Kind.COUNT && call.parts().stream().allMatch(AggregateParser::isCondition);
-        RowTerm term = countsRows ? RowTerm.ONE : value(call, kind);
-        Map<String, String> named = new HashMap<>();
-        List<Aggregate.Condition> conditions = new ArrayList<>();
-        for (Node part : call.parts().subList(countsRows ? 0 : 1, call.parts().size())) {
-            if (part.kind() == Kind.TEXT) {
-                Map.Entry<String, String> meant = meaning(part);
-                if (named.put(meant.getKey(), meant.getValue()) != null) {
-                    throw part.mistake(Message.of("figure.named-twice"));
-                }
-            } else {
-                conditions.add(condition(part));
-            }
+        if (!countsRows) {
+            call.require(1, Integer.MAX_VALUE);
         }
+        List<Node> parts = call.parts().subList(countsRows ? 0 : 1, call.parts().size());
+        List<Node> texts = parts.stream()
+                .filter(part -> part.kind() == Kind.TEXT)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Optional<Node> ofSection = texts.stream().filter(this::namesSection).findFirst();
+        ofSection.ifPresent(texts::remove);
+        Optional<FormSection> section = ofSection.flatMap(text -> sections().section(text.text()));
+        Map<String, String> named = named(texts, section.or(() -> sectionOfColumns(call)));
+        Place place = new Place(section, Optional.ofNullable(named.get(GroupKeys.OWN_LINE)));
+        section.ifPresent(
+                chosen -> place.line.filter(line -> !chosen.hasLine(line)).ifPresent(line -> {
+                    throw notIn(chosen, line, call);
+                }));
+        RowTerm term = countsRows ? RowTerm.ONE : value(call, kind, place);
+        if (section.isPresent()
+                && term.columns().stream().map(sections()::sectionOf).allMatch(Optional::isEmpty)) {
+            // Otherwise its columns already choose the rows of the section.
+            named.put(
+                    sections().sectionColumn().orElseThrow(() -> unknown(ofSection.orElseThrow(), List.of())),
+                    section.get().name());
+        }
+        List<Aggregate.Condition> conditions = parts.stream()
+                .filter(part -> part.kind() != Kind.TEXT)
+                .map(this::condition)
+                .toList();
         return new Aggregate(TotalRules.of(read), kind, term, named, conditions);
     }
 
-    private RowTerm value(Node call, Aggregate.Kind kind) {
-        call.require(1, Integer.MAX_VALUE);
-        RowTerm term = term(call.part(0));
+    /** The section and the line that an aggregate names. */
+    private record Place(Optional<FormSection> section, Optional<String> line) {}
+
+    private SectionNames sections() {
+        return new SectionNames(read);
+    }
+
+    /** A line goes before a section of the same name. */
+    private boolean namesSection(Node text) {
+        return sections().section(text.text()).isPresent()
+                && read.overview()
+                        .summaries()
+                        .form()
+                        .flatMap(form -> form.line(text.text()))
+                        .isEmpty();
+    }
+
+    private Optional<FormSection> sectionOfColumns(Node call) {
+        return FigureParser.names(call)
+                .map(name -> name.kind() == Kind.DATASET ? name.part(0) : name)
+                .flatMap(name -> read.formulaNames().only(name.text()).flatMap(sections()::sectionOf).stream())
+                .findFirst();
+    }
+
+    private Map<String, String> named(List<Node> texts, Optional<FormSection> section) {
+        Map<String, String> named = new HashMap<>();
+        for (Node text : texts) {
+            Map.Entry<String, String> meant = meaning(text, section);
+            if (named.put(meant.getKey(), meant.getValue()) != null) {
+                throw text.mistake(Message.of("figure.named-twice"));
+            }
+        }
+        return named;
+    }
+
+    /** Forms were once read as one table, in which all sections had the headers of the first. Figures may still use those. */
+    private String columnAt(Place place, Node name) {
+        if (place.section.isPresent()) {
+            FormSection section = place.section.get();
+            String column = sections()
+                    .column(section, (name.kind() == Kind.DATASET ? name.part(0) : name).text())
+                    .orElseGet(() -> column(name).name());
+            if (!sections().sectionOf(column).orElse(section).equals(section)) {
+                throw notIn(section, read.titleOf(column), name);
+            }
+            return column;
+        }
+        String written = column(name).name();
+        if (place.line.isEmpty()) {
+            return written;
+        }
+        String line = place.line.get();
+        String column = sections()
+                .columnIn(line, written)
+                .orElseThrow(() -> name.mistake(
+                        Message.of("figure.no-cell").with("line", line).with("column", read.titleOf(written))));
+        if (!column.equals(written)) {
+            notes.accept(Message.of("figure.same-place")
+                    .with("line", line)
+                    .with("column", read.titleOf(written))
+                    .with("other", read.titleOf(column)));
+        }
+        return column;
+    }
+
+    private static FormulaException notIn(FormSection section, String name, Node at) {
+        return at.mistake(Message.of("figure.not-in-section")
+                .with("section", section.name())
+                .with("name", name));
+    }
+
+    private RowTerm value(Node call, Aggregate.Kind kind, Place place) {
+        RowTerm term = RowTerm.of(call.part(0), name -> RowTerm.of(read, columnAt(place, name)));
         if (term.columns().isEmpty() || term.type() == RowTerm.Type.TEST) {
             throw call.part(0).mistake(Message.of("figure.needs-numbers"));
         }
@@ -123,15 +214,17 @@ record AggregateParser(DatasetContract own, DatasetContract read, Function<Node,
                 && FigureParser.names(comparison).map(this::column).allMatch(Recording::isNumber);
     }
 
-    /** The group and the key that a text names. */
-    private Map.Entry<String, String> meaning(Node text) {
+    /** The group and the key that a text names. The lines of a section go before others with the same label or code. */
+    private Map.Entry<String, String> meaning(Node text, Optional<FormSection> section) {
         String written = text.text().strip();
         Optional<FixedForm> itsForm = read.overview().summaries().form();
         Optional<FixedForm> form = itsForm.or(own.overview().summaries()::form);
         List<String> known = new ArrayList<>(own.senders().names());
         form.map(FixedForm::lines).ifPresent(known::addAll);
+        known.addAll(sections().names());
         Map<String, String> found = new HashMap<>();
-        form.flatMap(lines -> lines.line(written))
+        form.flatMap(lines ->
+                        lines.line(section.flatMap(near -> near.line(written)).orElse(written)))
                 .ifPresent(line -> found.put(itsForm.isPresent() ? GroupKeys.OWN_LINE : FigureTable.LINE, line));
         GroupKeys.senderCalled(own, written)
                 .or(() -> GroupKeys.senderCalled(read, written))
@@ -145,11 +238,16 @@ record AggregateParser(DatasetContract own, DatasetContract read, Function<Node,
             Recording.of(read).flatMap(Recording::phase).ifPresent(column -> found.put(column, written));
         }
         if (found.size() != 1) {
-            throw text.mistake(Message.of("figure.unknown-text")
-                    .with("text", written)
-                    .with("hint", Phrases.didYouMean(written, known)));
+            throw unknown(text, known);
         }
         return found.entrySet().iterator().next();
+    }
+
+    private static FormulaException unknown(Node text, List<String> known) {
+        String written = text.text().strip();
+        return text.mistake(Message.of("figure.unknown-text")
+                .with("text", written)
+                .with("hint", Phrases.didYouMean(written, known)));
     }
 
     private Column column(Node node) {

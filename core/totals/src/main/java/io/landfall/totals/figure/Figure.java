@@ -3,6 +3,7 @@ package io.landfall.totals.figure;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,9 +13,15 @@ import java.util.stream.Stream;
  * A formula over a run, a period or a group, with its names resolved. docs/reference/reports/figures.md has the language.
  *
  * @param leaves the parts that {@link Evaluator} does not calculate
+ * @param notes where it reads another column than it names
  */
 public record Figure(
-        String formula, Node root, Map<Node, Leaf> leaves, DatasetContract own, List<DatasetContract> others) {
+        String formula,
+        Node root,
+        Map<Node, Leaf> leaves,
+        DatasetContract own,
+        List<DatasetContract> others,
+        List<Message> notes) {
 
     /** What a part of a figure stands for: an {@link Aggregate}, another figure or a parameter. */
     public sealed interface Leaf permits Aggregate, Named, Parameter {}

@@ -13,6 +13,7 @@ import io.landfall.contract.message.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,7 @@ final class FigureParser {
     private final DatasetContract own;
     private final List<DatasetContract> others;
     private final List<String> open = new ArrayList<>();
+    private final Set<Message> notes = new LinkedHashSet<>();
     private int count;
 
     FigureParser(DatasetContract own, List<DatasetContract> others) {
@@ -66,7 +68,7 @@ final class FigureParser {
             leaves.put(node, isName(node) ? bare(node) : parserOf(node).call(node));
             return true;
         });
-        return new Figure(formula, root, Collections.unmodifiableMap(leaves), own, others);
+        return new Figure(formula, root, Collections.unmodifiableMap(leaves), own, others, List.copyOf(notes));
     }
 
     static boolean isName(Node node) {
@@ -115,7 +117,7 @@ final class FigureParser {
     /** The first column of an aggregate says which dataset it reads. */
     private AggregateParser parserOf(Node aggregate) {
         return new AggregateParser(
-                own, names(aggregate).findFirst().map(this::datasetOf).orElse(own), this::datasetOf);
+                own, names(aggregate).findFirst().map(this::datasetOf).orElse(own), this::datasetOf, notes::add);
     }
 
     static Stream<Node> names(Node node) {

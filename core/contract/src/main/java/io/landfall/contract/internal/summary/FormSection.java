@@ -38,6 +38,11 @@ public record FormSection(String name, Map<String, String> headers, List<String>
         return headers.containsKey(column);
     }
 
+    /** The one of its lines that has this name, label or code. */
+    public Optional<String> line(String name) {
+        return Optional.ofNullable(FixedForm.byKey(lines).get(FixedForm.key(name)));
+    }
+
     /** Whether it has a line in any spelling. */
     public boolean hasLine(String line) {
         return lines.stream().map(FixedForm::key).anyMatch(FixedForm.key(line)::equals);
