@@ -8,6 +8,7 @@ import io.landfall.drafting.sample.FileKind;
 import io.landfall.drafting.sample.FileSample;
 import io.landfall.drafting.sample.Questions;
 import io.landfall.drafting.sample.Stated;
+import io.landfall.drafting.total.SectionFormulas;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.reading.row.HeaderKey;
 import io.landfall.reading.title.TitleRoles;
@@ -49,6 +50,7 @@ final class SectionsDraft {
                         .thenComparingInt(some -> some.get(0).sections().size()));
         List<FileSample> lead = usual.get(0).sections();
         MergedSections merged = new MergedSections();
+        List<List<FileSample>> drafted = new ArrayList<>();
         for (int at = 0; at < lead.size(); at++) {
             // Period and senders come from the first section, so it needs all files.
             List<FileSample> samples = new ArrayList<>(List.of(lead.get(at)));
@@ -63,8 +65,9 @@ final class SectionsDraft {
                     title.isEmpty() ? nameOfForm(files.get(0)) : title,
                     new OfSection(questions, merged.freeNames()));
             merged.add(lead.get(at), own);
+            drafted.add(samples);
         }
-        String yaml = merged.document();
+        String yaml = SectionFormulas.added(merged.document(), drafted);
         return new ContractDraft(
                 yaml, DraftYaml.read(yaml), List.of(), List.of(), List.of(), Map.of(), any -> List.of());
     }

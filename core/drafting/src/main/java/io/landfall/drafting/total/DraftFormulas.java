@@ -5,14 +5,11 @@ import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormFormula.Over;
-import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.drafting.sample.FileSample;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.WrittenNumber;
-import io.landfall.reading.check.FormArithmetic;
-import io.landfall.reading.check.FormArithmetic.Result;
 import io.landfall.reading.check.FormCells;
 import io.landfall.reading.form.CellFormulas;
 import io.landfall.reading.form.FormLines;
@@ -31,12 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Drafts the formulas of a fixed form: those in its cells, or else those that its figures prove. The check must pass them on the samples. */
 final class DraftFormulas {
-    private static final int MAX_FORMULAS = 400;
+    static final int MAX_FORMULAS = 400;
 
     private final List<String> lines;
     private final List<String> numbers;
@@ -63,11 +59,7 @@ final class DraftFormulas {
         }
         Map<String, FormCells.Line> cells = new HashMap<>();
         rows.forEach((line, row) -> {
-            Map<String, BigDecimal> figures = new HashMap<>();
-            fields.forEach((column, field) -> WrittenNumber.of(row.text(field))
-                    .flatMap(number -> number.value("."))
-                    .ifPresent(figure -> figures.put(column, figure)));
-            cells.put(line, new FormCells.Line(cells.size() + 1L, figures));
+            cells.put(line, new FormCells.Line(cells.size() + 1L, figures(row, fields)));
             indents.putIfAbsent(line, row.marks().indent());
         });
         if (!table.found().positions().isEmpty()) {
@@ -78,10 +70,18 @@ final class DraftFormulas {
         return form;
     }
 
+    static Map<String, BigDecimal> figures(Row row, Map<String, Integer> fields) {
+        Map<String, BigDecimal> figures = new HashMap<>();
+        fields.forEach((column, field) -> WrittenNumber.of(row.text(field))
+                .flatMap(number -> number.value("."))
+                .ifPresent(figure -> figures.put(column, figure)));
+        return figures;
+    }
+
     private void addFormulas(Map<String, Row> rows, Map<String, Integer> fields, List<Integer> positions) {
         Map<Integer, String> down = new HashMap<>();
         Map<Integer, String> across = new HashMap<>();
-        rows.forEach((line, row) -> down.put((int) row.line(), shortName(line)));
+        rows.forEach((line, row) -> down.put((int) row.line(), shortName(line, linesByKey)));
         fields.forEach((column, field) -> across.put(positions.get(field), column));
         CellFormulas sheet = new CellFormulas(down, across);
         for (Row row : rows.values()) {
@@ -93,7 +93,7 @@ final class DraftFormulas {
     }
 
     /** The code of a line, if it has one. */
-    private String shortName(String line) {
+    static String shortName(String line, Map<String, String> linesByKey) {
         return Stream.of(line.split(", ", -1))
                 .filter(part -> part.matches("[\\d.]+") && line.equals(linesByKey.get(FixedForm.key(part))))
                 .findFirst()
@@ -132,7 +132,8 @@ final class DraftFormulas {
                 .toList();
         List<String> added =
                 lines.stream().filter(line -> !rules.neverAdds(line)).toList();
-        List<FormFormula> found = new ArrayList<>(passing(contract, own()));
+        SampledForms samples = new SampledForms(contract, forms);
+        List<FormFormula> found = new ArrayList<>(samples.passing(own()));
         found.addAll(proven(found, Over.COLUMNS, added, amounts));
         // A deviation of a ratio is no ratio of deviations.
         List<String> entered = amounts.stream()
@@ -142,7 +143,7 @@ final class DraftFormulas {
                 .toList();
         found.addAll(proven(found, Over.LINES, entered, added));
         return Stream.concat(
-                        passing(contract, found).stream()
+                        samples.passing(found).stream()
                                 .sorted(Comparator.comparing(FormFormula::over))
                                 .map(FormFormula::text),
                         YearToDateColumns.of(contract, forms).stream())
@@ -180,37 +181,18 @@ final class DraftFormulas {
                 .map(figure -> figure.orElse(BigDecimal.ZERO))
                 .toList();
         return over == Over.LINES
-                ? new Term(shortName(name), name, indents.getOrDefault(name, 0), figures)
+                ? new Term(shortName(name, linesByKey), name, indents.getOrDefault(name, 0), figures)
                 : new Term(name, "", 0, figures);
-    }
-
-    /** Without the formulas that half of their cells contradict, or one cell in most of several forms. */
-    private List<FormFormula> passing(DatasetContract contract, List<FormFormula> candidates) {
-        FormFormulas formulas = new FormFormulas(contract, candidates);
-        Map<String, List<Result>> results = forms.stream()
-                .flatMap(form -> new FormArithmetic(formulas, form).withinForm().stream())
-                .filter(result -> result.written().isPresent())
-                .collect(Collectors.groupingBy(result -> result.formula().text()));
-        return candidates.stream()
-                .filter(formula -> passes(results.getOrDefault(formula.text(), List.of())))
-                .toList();
-    }
-
-    private boolean passes(List<Result> results) {
-        Collection<Long> failures = results.stream()
-                .filter(result -> !result.agrees())
-                .collect(Collectors.groupingBy(Result::cell, Collectors.counting()))
-                .values();
-        return 2 * failures.stream().mapToLong(Long::longValue).sum() < Math.max(1, results.size())
-                && failures.stream().allMatch(count -> count <= Math.max(1, forms.size() / 2));
     }
 
     /** Without those that the language can't express, such as a reference to another sheet. */
     private List<FormFormula> parsed(Collection<String> texts) {
-        return texts.stream().flatMap(text -> parsed(text).stream()).toList();
+        return texts.stream()
+                .flatMap(text -> parsed(text, linesByKey, numbers).stream())
+                .toList();
     }
 
-    private Optional<FormFormula> parsed(String text) {
+    static Optional<FormFormula> parsed(String text, Map<String, String> linesByKey, List<String> numbers) {
         try {
             return Optional.of(FormFormula.parse(text, linesByKey, numbers));
         } catch (FormulaException e) {

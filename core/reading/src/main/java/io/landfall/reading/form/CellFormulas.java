@@ -10,11 +10,18 @@ import java.util.stream.Collectors;
 
 /** Rewrites the formulas in the cells of a form with the names of its lines and columns: {@code =D7/C7} becomes {@code [fact] / [plan]}. */
 public final class CellFormulas {
-    private static final Pattern RANGE =
-            Pattern.compile("(?<!\\w)([A-Z]{1,3})(\\d{1,7})(?::([A-Z]{1,3})(\\d{1,7}))?(?![\\w(])");
+    static final Pattern RANGE = Pattern.compile(
+            "(?<!\\w)(?<left>[A-Z]{1,3})(?<top>\\d{1,7})(?::(?<right>[A-Z]{1,3})(?<bottom>\\d{1,7}))?(?![\\w(])");
 
     private final Map<Integer, String> lines;
     private final Map<Integer, String> columns;
+
+    /** The lines or columns of a range, from 1. */
+    record Span(int first, int last) {
+        boolean has(int place) {
+            return place >= first && place <= last;
+        }
+    }
 
     /** Takes the names by the numbers that lines and columns have on the sheet, from 1. */
     public CellFormulas(Map<Integer, String> lines, Map<Integer, String> columns) {
@@ -27,12 +34,17 @@ public final class CellFormulas {
         if (formula.isEmpty()) {
             return Optional.empty();
         }
-        String plain = formula.replaceAll(
+        String plain = plain(formula);
+        return along(plain, true, line, column).or(() -> along(plain, false, column, line));
+    }
+
+    /** In the spelling of contracts, but still with addresses. */
+    static String plain(String formula) {
+        return formula.replaceAll(
                         "^(of:)?=?\\+?|[$\\s\\]]|\\[\\.|(?<=:)\\.", "") // OpenDocument has of:=SUM([.C8:.C10])
                 .replaceAll("SUBTOTAL\\((10)?9[,;]", "SUM(")
                 .replaceAll("[,;]", ", ")
                 .replaceAll("(?<=[\\d)])[-+*/]", " $0 ");
-        return along(plain, true, line, column).or(() -> along(plain, false, column, line));
     }
 
     /** {@code own} is the place of the cell in the direction of the formula, and {@code fixed} its place in the other. */
@@ -41,14 +53,12 @@ public final class CellFormulas {
         StringBuilder equation = new StringBuilder(FormulaText.bracketed(names.getOrDefault(own, "")) + " = ");
         Matcher range = RANGE.matcher(formula);
         while (range.find()) {
-            int end = range.group(3) == null ? 1 : 3;
-            int from = place(range, 1, isDown);
-            int to = place(range, end, isDown);
+            Span span = span(range, isDown);
             String named = names.entrySet().stream()
-                    .filter(name -> name.getKey() >= from && name.getKey() <= to)
+                    .filter(name -> span.has(name.getKey()))
                     .map(name -> FormulaText.bracketed(name.getValue()))
                     .collect(Collectors.joining(", "));
-            if (named.isEmpty() || place(range, 1, !isDown) != fixed || place(range, end, !isDown) != fixed) {
+            if (named.isEmpty() || !span(range, !isDown).equals(new Span(fixed, fixed))) {
                 return Optional.empty();
             }
             range.appendReplacement(equation, Matcher.quoteReplacement(named));
@@ -56,9 +66,15 @@ public final class CellFormulas {
         return Optional.of(range.appendTail(equation).toString());
     }
 
-    private static int place(Matcher range, int group, boolean isLine) {
+    static Span span(Matcher range, boolean ofLines) {
+        String first = range.group(ofLines ? "top" : "left");
+        String last = range.group(ofLines ? "bottom" : "right");
+        return new Span(place(first, ofLines), place(last == null ? first : last, ofLines));
+    }
+
+    private static int place(String text, boolean isLine) {
         return isLine
-                ? Integer.parseInt(range.group(group + 1))
-                : range.group(group).chars().reduce(0, (number, letter) -> 26 * number + letter - 'A' + 1);
+                ? Integer.parseInt(text)
+                : text.chars().reduce(0, (number, letter) -> 26 * number + letter - 'A' + 1);
     }
 }

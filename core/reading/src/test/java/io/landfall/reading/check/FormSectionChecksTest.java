@@ -31,7 +31,6 @@ class FormSectionChecksTest {
                 value:
                   by: [item]
                   lines: [All, Office, Works, Start, Hired, End, Hourly pay]
-                  unsummed: [Hourly pay]
                   formulas:
                     - "[All] = [Office] + [Works]"
                     - "[End] = [Start] + [Hired]"

@@ -37,6 +37,7 @@ public final class FormFormulas {
     private final List<String> measures;
     private final Map<String, String> lines;
     private final Set<String> unsummed;
+    private final Set<Cell> ratios;
     private final FormSections sections;
 
     /** The sections of each declared line; none in a form that is one table. */
@@ -51,6 +52,10 @@ public final class FormFormulas {
                 .flatMap(form -> form.named().stream())
                 .collect(Collectors.toMap(FixedForm::key, line -> line, (one, other) -> one, LinkedHashMap::new));
         this.unsummed = lines.values().stream().filter(rules::neverAdds).collect(Collectors.toSet());
+        this.ratios = all.stream()
+                .filter(formula -> formula.over() == Over.CELLS && formula.isRatio())
+                .map(formula -> FormFormula.cell(formula.target()))
+                .collect(Collectors.toSet());
         this.sections = contract.get(ContractKeys.FORM_SECTIONS);
         for (FormSection section : sections.all()) {
             section.lines()
@@ -189,7 +194,10 @@ public final class FormFormulas {
 
     /** Whether the cells of a declared line and a column are added across forms. */
     public boolean adds(String line, String column) {
-        return measures.contains(column) && !unsummed.contains(line) && has(line, column);
+        return measures.contains(column)
+                && !unsummed.contains(line)
+                && !ratios.contains(new Cell(line, column))
+                && has(line, column);
     }
 
     /** Whether a total comes from a formula. */
