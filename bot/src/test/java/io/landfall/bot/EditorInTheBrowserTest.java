@@ -288,6 +288,18 @@ final class EditorInTheBrowserTest {
         assertThat(folder.resolve("inbox/Bees/2026/may.csv")).hasContent("hive\n1\n");
     }
 
+    @Test
+    void sendsFilesThatAreChosenTogetherIntoOneFolder(@TempDir Path sent) throws Exception {
+        Path north = Files.writeString(sent.resolve("1-ПЕРС Север май 2026.csv"), "pay\n1\n");
+        Path south = Files.writeString(sent.resolve("1-ПЕРС Юг июнь 2026.csv"), "pay\n2\n");
+
+        open("en", "/files");
+        browser.all("#chosen").get(0).sendKeys(north + "\n" + south);
+
+        browser.await("#notice", "Sent.");
+        assertThat(folder.resolve("inbox/1-ПЕРС/1-ПЕРС Юг июнь 2026.csv")).hasContent("pay\n2\n");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"en", "ru"})
     void showsHeadersAgainstTimeAndSendsChangedMatches(String language) throws Exception {
@@ -469,5 +481,26 @@ final class EditorInTheBrowserTest {
                                 Attribute.SERIES,
                                 Map.of("kind", "snapshots", "date", "file", "dateColumn", "file_date")),
                         Edit.of("", Attribute.SENDERS, List.of(Map.of("name", "Заря-2", "id", "Заря"))));
+    }
+
+    @Test
+    void endsOneSenderAndMergesAnother() throws Exception {
+        putIntoForce(
+                2,
+                editor(HARVEST
+                        + "customProperties: [{property: landfall.senders, value: [{name: Заря}, {name: Луч}]}]\n"));
+        open("ru", "/datasets/harvest/edit");
+        browser.driver().executeScript("document.querySelectorAll('details').forEach(part => part.open = true)");
+        browser.driver().executeScript("arguments[0].value = '2026-11'", browser.await("[data-member=until]"));
+        choose("[data-sender*=Луч] [data-member=mergeInto]", "Заря");
+        click("#check");
+
+        assertThat(Edit.parse(tried().getOrDefault("changes", "")))
+                .containsExactly(Edit.of(
+                        "",
+                        Attribute.SENDERS,
+                        List.of(
+                                Map.of("name", "Заря", "until", "2026-11"),
+                                Map.of("name", "Луч", "mergeInto", "Заря"))));
     }
 }
