@@ -3,6 +3,7 @@ package io.landfall.report;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.form.FormFolder;
@@ -266,10 +267,13 @@ final class SaveForms implements FormCommands {
     }
 
     /** A form with queries prints marks in people's words as text, which its author must learn. */
-    private static Message withUnreadMarks(FormVersion version, FormArchive archive, DatasetContract contract)
+    private Message withUnreadMarks(FormVersion version, FormArchive archive, DatasetContract contract)
             throws IOException {
-        if (version.step() != Step.UPLOADED || version.hasOnlyMarks()) {
+        if (version.step() != Step.UPLOADED) {
             return result(version);
+        }
+        if (version.hasOnlyMarks()) {
+            return withNotes(version, archive, contract);
         }
         try (OpenForm open = OpenForm.unpack(archive, version.form())) {
             String template = archive.names().stream()
@@ -285,6 +289,23 @@ final class SaveForms implements FormCommands {
                             .with("saved", result(version))
                             .with("mark", mark))
                     .orElse(result(version));
+        }
+    }
+
+    /** Says where a mark reads another column than it names, which happens only among sections. */
+    private Message withNotes(FormVersion version, FormArchive archive, DatasetContract contract) throws IOException {
+        if (contract.get(ContractKeys.FORM_SECTIONS).all().isEmpty()) {
+            return result(version);
+        }
+        MarkParser parser = new MarkParser(contract, List.of(), any -> true);
+        try (OpenForm open = OpenForm.withMarks(archive, version, installed, parser)) {
+            List<Message> notes =
+                    open.marks().orElseThrow().notes().stream().limit(MAX_NAMED).toList();
+            return notes.isEmpty()
+                    ? result(version)
+                    : Message.of("own-form.noted")
+                            .with("saved", result(version))
+                            .with("notes", notes);
         }
     }
 

@@ -361,6 +361,8 @@ public final class DraftForm {
     /** Without one, the first line with figures is the headline. */
     private void addHeadline(List<FormCells> forms) {
         TotalRules rules = TotalRules.of(editor.contract());
+        // The first section states its own, so that the headline of a later one does not take its place.
+        boolean isSection = files.get(0).sample().section().isPresent();
         rules.total().ifPresent(column -> {
             List<String> filled = rules.form().orElseThrow().lines().stream()
                     .filter(line -> !rules.neverAdds(line)
@@ -368,7 +370,7 @@ public final class DraftForm {
                                     .anyMatch(form -> form.at(line, column).isPresent()))
                     .toList();
             FormHeadline.line(filled)
-                    .filter(line -> !line.equals(filled.get(0)))
+                    .filter(line -> isSection || !line.equals(filled.get(0)))
                     .ifPresent(line -> addToForm("headline", new TreeMap<>(Map.of("line", line, "column", column))));
         });
     }

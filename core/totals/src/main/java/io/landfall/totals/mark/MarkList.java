@@ -1,6 +1,7 @@
 package io.landfall.totals.mark;
 
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText;
@@ -117,15 +118,18 @@ public record MarkList(DatasetContract contract, Map<String, String> parameters,
     /** A fixed form has totals only for each of its lines. */
     private List<String> totals() {
         TotalRules rules = TotalRules.of(contract);
-        List<String> endings = rules.form()
-                .map(form -> form.lines().stream()
-                        .map(line -> "; " + quoted(line) + ")")
-                        .toList())
-                .orElse(List.of(")"));
         return rules.measures().stream()
-                .map(measure -> Figure.totalOf(contract, measure.column()))
-                .flatMap(total -> endings.stream().map(ending -> total.substring(0, total.length() - 1) + ending))
+                .flatMap(measure -> totals(rules, measure.column()))
                 .toList();
+    }
+
+    private Stream<String> totals(TotalRules rules, String column) {
+        String total = Figure.totalOf(contract, column);
+        return rules.form()
+                .map(form -> form.lines().stream()
+                        .filter(line -> contract.get(ContractKeys.FORM_SECTIONS).has(line, column))
+                        .map(line -> total.substring(0, total.length() - 1) + "; " + quoted(line) + ")"))
+                .orElseGet(() -> Stream.of(total));
     }
 
     private String translated(String call) {

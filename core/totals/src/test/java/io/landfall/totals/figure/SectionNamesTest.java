@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.totals.mark.MarkList;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +67,13 @@ class SectionNamesTest {
         assertThat(figure.all(Aggregate.class).flatMap(each -> each.named().values().stream()))
                 .containsExactly(line);
         assertThat(figure.notes()).isEmpty();
+    }
+
+    @Test
+    void theListOfMarksHasOnlyCellsThatExist() {
+        assertThat(new MarkList(FORM, Map.of(), "en").of(MarkList.Topic.FIGURES))
+                .filteredOn(mark -> mark.contains("[hours]"))
+                .containsExactly("SUM([hours]; \"Total, 1\")");
     }
 
     @Test
