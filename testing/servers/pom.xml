@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-test-servers</artifactId>
-  <description>Servers on loopback for the tests of other modules.</description>
+  <description>Servers on loopback and shared checks for the tests of other modules.</description>
 
   <dependencies>
     <dependency>
@@ -26,6 +26,32 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <optional>true</optional>
+    </dependency>
+    <!-- A module that validates documents has POI, which brings XMLBeans. -->
+    <dependency>
+      <groupId>org.apache.poi</groupId>
+      <artifactId>poi-ooxml-lite</artifactId>
+      <version>${poi.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.logging.log4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- OfficeSchemas loads it from the local repository. This scope keeps it off the class paths of other modules. -->
+    <dependency>
+      <groupId>org.apache.poi</groupId>
+      <artifactId>poi-ooxml-full</artifactId>
+      <version>${poi.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

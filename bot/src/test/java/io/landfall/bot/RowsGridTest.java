@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.chat.Browser;
@@ -129,7 +130,7 @@ class RowsGridTest {
                 .startsWith("\uFEFFНакладная,Дата,Amount,<i>Товар,File,booked (Europe/Moscow),Sender,File (2),Row")
                 .contains("Ю-1,2026-02-03,1000.25,'=1+1,true,2026-02-01 01:00:00,Юг,'=февраль.xlsx,1");
         try (InputStream file = download("xlsx");
-                XSSFWorkbook workbook = new XSSFWorkbook(file)) {
+                XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(file.readAllBytes()))) {
             XSSFSheet sheet = workbook.getSheetAt(0);
             assertThat(sheet.getLastRowNum()).isEqualTo(255);
             assertThat(sheet.getRow(251).getCell(2).getNumericCellValue()).isEqualTo(1000.25);

@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.report.job.ReportOutcome;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,8 +28,11 @@ import org.apache.poi.xwpf.usermodel.XWPFTableRow;
 public final class DocumentTexts {
     private DocumentTexts() {}
 
-    /** A report's document of a kind. */
+    /** A report's document of a kind. All its documents must be valid. */
     static Path of(Path outbox, ReportOutcome.Ready report, String kind) {
+        report.report().documents().stream()
+                .filter(document -> !document.kind().equals("pdf"))
+                .forEach(document -> OfficeSchemas.valid(outbox.resolve(document.path())));
         return report.report().documents().stream()
                 .filter(document -> document.kind().equals(kind))
                 .map(document -> outbox.resolve(document.path()))
@@ -36,9 +40,16 @@ public final class DocumentTexts {
                 .orElseThrow();
     }
 
+    /** Adds a table to a template. POI's own lacks the grid that the schema demands. */
+    public static XWPFTable table(XWPFDocument template, int rows, int columns) {
+        XWPFTable table = template.createTable(rows, columns);
+        table.getCTTbl().addNewTblGrid();
+        return table;
+    }
+
     /** Every line of a DOCX: a paragraph's text, or a table row's cells with bars between them. */
     public static List<String> docx(Path path) {
-        try (InputStream stream = Files.newInputStream(path);
+        try (InputStream stream = OfficeSchemas.valid(path);
                 XWPFDocument document = new XWPFDocument(stream)) {
             List<String> lines = new ArrayList<>();
             for (IBodyElement element : document.getBodyElements()) {
@@ -62,7 +73,7 @@ public final class DocumentTexts {
 
     /** Every line of a workbook's sheet as Excel shows it, with bars between cells. */
     static List<String> xlsx(Path path, String sheetName) {
-        try (InputStream stream = Files.newInputStream(path);
+        try (InputStream stream = OfficeSchemas.valid(path);
                 XSSFWorkbook workbook = new XSSFWorkbook(stream)) {
             XSSFSheet sheet = workbook.getSheet(sheetName);
             DataFormatter formatter = new DataFormatter();

@@ -234,7 +234,7 @@ class OneTotalTest {
         ByteArrayOutputStream template = new ByteArrayOutputStream();
         try (XWPFDocument document = new XWPFDocument()) {
             document.createStyles();
-            XWPFTableRow row = document.createTable(1, 2).getRow(0);
+            XWPFTableRow row = DocumentTexts.table(document, 1, 2).getRow(0);
             row.getCell(0).setText("{{groups.name}}");
             row.getCell(1).setText("{{groups.figure1}}");
             document.createParagraph().createRun().setText("Total: {{total.figure1}}");

@@ -91,7 +91,7 @@ class OwnFormsTest {
                 String[] texts = line.split("\\|", -1);
                 List<XWPFParagraph> places = texts.length == 1
                         ? List.of(document.createParagraph())
-                        : document.createTable(1, texts.length).getRow(0).getTableCells().stream()
+                        : DocumentTexts.table(document, 1, texts.length).getRow(0).getTableCells().stream()
                                 .map(cell -> cell.getParagraphs().get(0))
                                 .toList();
                 for (int i = 0; i < texts.length; i++) {

@@ -3,6 +3,7 @@ package io.landfall.bot.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.CsvDialect;
@@ -80,7 +81,7 @@ class TemplateWorkbookTest {
         assertThat(TemplateWorkbook.fits(contract)).isTrue();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new TemplateWorkbook(contract, Texts.in("ru")).writeTo(out);
-        return new XSSFWorkbook(new ByteArrayInputStream(out.toByteArray()));
+        return new XSSFWorkbook(OfficeSchemas.valid(out.toByteArray()));
     }
 
     /** A cell that someone types into takes the format of its column. */

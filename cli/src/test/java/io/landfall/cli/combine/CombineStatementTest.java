@@ -2,6 +2,7 @@ package io.landfall.cli.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.cli.context.ToolContext;
@@ -184,7 +185,7 @@ class CombineStatementTest {
     /** No cell may be a formula. */
     private static Map<String, List<String>> sheets(Path file) throws IOException {
         Map<String, List<String>> sheets = new LinkedHashMap<>();
-        try (InputStream in = Files.newInputStream(file);
+        try (InputStream in = OfficeSchemas.valid(file);
                 XSSFWorkbook workbook = new XSSFWorkbook(in)) {
             for (Sheet sheet : workbook) {
                 List<String> lines = new ArrayList<>();

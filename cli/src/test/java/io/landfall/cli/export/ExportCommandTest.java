@@ -2,6 +2,7 @@ package io.landfall.cli.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.cli.CommandTree;
 import io.landfall.cli.context.LocalContext;
 import io.landfall.contract.internal.history.Change;
@@ -136,7 +137,7 @@ class ExportCommandTest {
         run(0, "--format", "xlsx");
 
         List<String> rows = new ArrayList<>();
-        try (InputStream file = Files.newInputStream(out.resolve("sales/rows.xlsx"));
+        try (InputStream file = OfficeSchemas.valid(out.resolve("sales/rows.xlsx"));
                 XSSFWorkbook book = new XSSFWorkbook(file)) {
             Sheet sheet = book.getSheetAt(0);
             assertThat(sheet.getRow(0))

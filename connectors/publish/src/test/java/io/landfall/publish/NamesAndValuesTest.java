@@ -2,6 +2,7 @@ package io.landfall.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -259,7 +260,7 @@ class NamesAndValuesTest extends PublishedRowsFixture {
                 DATE 'infinity' AS e, TIMESTAMP '-infinity' AS f, TIMESTAMPTZ 'infinity' AS g, TIME '24:00:00' AS h,
                 ' padded ' AS i, '_x0041_' AS j, TIME '01:02:03' AS k""");
         try (XSSFWorkbook workbook =
-                new XSSFWorkbook(outbox.resolve("wells-north/rows/a.xlsx").toFile())) {
+                new XSSFWorkbook(OfficeSchemas.valid(outbox.resolve("wells-north/rows/a.xlsx")))) {
             assertThat(workbook.getSheet("Rows").getRow(1).cellIterator())
                     .toIterable()
                     .extracting(cell -> cell.getColumnIndex() < 10

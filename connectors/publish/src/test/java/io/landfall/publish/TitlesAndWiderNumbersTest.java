@@ -2,6 +2,7 @@ package io.landfall.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.PublishLedger;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class TitlesAndWiderNumbersTest extends PublishedRowsFixture {
         new PublishLedger(files.client()).round(new FolderTarget(outbox, "ru"));
         List<String> cells = new ArrayList<>();
         try (XSSFWorkbook workbook =
-                new XSSFWorkbook(Files.newInputStream(outbox.resolve("wells-north/rows/2026-05.xlsx")))) {
+                new XSSFWorkbook(OfficeSchemas.valid(outbox.resolve("wells-north/rows/2026-05.xlsx")))) {
             workbook.getSheetAt(0)
                     .forEach(row -> row.forEach(cell -> cells.add(new DataFormatter(Locale.US).formatCellValue(cell))));
         }

@@ -67,17 +67,25 @@ final class Styles {
         copy.setUnderline(font.getUnderline());
         copy.setScheme(FontScheme.NONE);
         rgb(font instanceof HSSFFont old ? old.getHSSFColor((HSSFWorkbook) source) : ((XSSFFont) font).getXSSFColor())
-                .ifPresent(copy::setColor);
+                .ifPresent(color -> {
+                    copy.setColor(color);
+                    copy.getCTFont().getColorArray(0).setRgb(color.getARGB()); // POI drops the first of the four bytes
+                });
         return copy;
     }
 
     private static Optional<XSSFColor> rgb(@Nullable Color color) {
         if (color instanceof HSSFColor old) {
             short[] rgb = old.getTriplet();
-            return Optional.of(new XSSFColor(new byte[] {(byte) rgb[0], (byte) rgb[1], (byte) rgb[2]}));
+            return Optional.of(opaque(new byte[] {(byte) rgb[0], (byte) rgb[1], (byte) rgb[2]}));
         }
         return Optional.ofNullable((XSSFColor) color)
                 .map(own -> own.hasTint() ? own.getRGBWithTint() : own.getRGB())
-                .map(XSSFColor::new);
+                .map(Styles::opaque);
+    }
+
+    /** The schema demands four bytes, of which the first is the opacity. */
+    private static XSSFColor opaque(byte[] rgb) {
+        return new XSSFColor(new byte[] {(byte) 0xFF, rgb[0], rgb[1], rgb[2]});
     }
 }

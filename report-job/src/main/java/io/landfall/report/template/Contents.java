@@ -17,7 +17,7 @@ import org.w3c.dom.Node;
  * numbers a printer would take as they are. So the lines are ordinary paragraphs until the pages are known.
  */
 final class Contents {
-    private static final Pattern LEVELS = Pattern.compile("\\\\o +\"(\\d)-(\\d)\"");
+    private static final Pattern LEVELS = Pattern.compile("(\\d)-(\\d)");
     private static final String MARK = "_Landfall";
     private static final int FIRST_MARK = 900_000;
     private static final int INDENT = 240;
@@ -38,10 +38,8 @@ final class Contents {
 
     /**
      * Makes the table of contents anew, if there is one.
-     *
-     * @param headings levels of the styles of headings
      */
-    static Optional<Contents> renew(Element body, Map<String, Integer> headings) {
+    static Optional<Contents> renew(Element body, Headings headings) {
         Optional<Contents> contents = find(body).map(field -> new Contents(body, field));
         contents.ifPresent(made -> made.write(headings));
         return contents;
@@ -62,13 +60,18 @@ final class Contents {
                     Element first = begins.pop();
                     String code = codes.pop().toString().strip();
                     Element last = paragraph(element);
-                    if (code.startsWith("TOC") && first.getParentNode() == last.getParentNode()) {
+                    if (listsHeadings(FieldCode.of(code)) && first.getParentNode() == last.getParentNode()) {
                         return Optional.of(new Field(first, last, code));
                     }
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** The same field lists captions ({@code \c}, {@code \a}), or only styles or entries that it names. Such a list stays as it is. */
+    private static boolean listsHeadings(FieldCode code) {
+        return code.type().equals("TOC") && (code.has('o') || code.has('u') || code.hasOnly("hznpwx*"));
     }
 
     private static Element paragraph(Element element) {
@@ -79,22 +82,19 @@ final class Contents {
         return paragraph;
     }
 
-    private void write(Map<String, Integer> headings) {
-        Matcher levels = LEVELS.matcher(field.code());
-        int deepest = levels.find() ? Integer.parseInt(levels.group(2)) : MOST_LEVELS;
+    private void write(Headings headings) {
+        Matcher levels = LEVELS.matcher(FieldCode.of(field.code()).value('o').orElse(""));
+        int highest = levels.matches() ? Integer.parseInt(levels.group(1)) : 1;
+        int deepest = levels.matches() ? Integer.parseInt(levels.group(2)) : MOST_LEVELS;
         List<Element> look = Word.children(field.first(), "pPr");
         int number = 0;
         for (Element heading : Word.below(body, "p")) {
-            int level = Word.below(heading, "pStyle").stream()
-                    .mapToInt(style -> headings.getOrDefault(Word.attribute(style, "val"), 0))
-                    .findFirst()
-                    .orElse(0);
-            String text = Word.text(heading).strip();
-            if (level > 0 && !text.isEmpty()) {
+            int level = headings.level(heading);
+            if (level > 0) {
                 number++;
                 mark(heading, number);
-                Element line = line(look.isEmpty() ? null : look.get(0), text, number, level);
-                if (level <= deepest) {
+                Element line = line(look.isEmpty() ? null : look.get(0), Word.text(heading).strip(), number, level);
+                if (level >= highest && level <= deepest) {
                     field.first().getParentNode().insertBefore(line, field.first());
                     lines.add(line);
                 }
@@ -122,10 +122,10 @@ final class Contents {
     }
 
     private static void mark(Element heading, int number) {
-        Element begin = element(heading, "bookmarkStart");
+        Element begin = Word.element(heading, "bookmarkStart");
         Word.attribute(begin, "id", Integer.toString(FIRST_MARK + number));
         Word.attribute(begin, "name", MARK + number);
-        Element end = element(heading, "bookmarkEnd");
+        Element end = Word.element(heading, "bookmarkEnd");
         Word.attribute(end, "id", Integer.toString(FIRST_MARK + number));
         List<Element> look = Word.children(heading, "pPr");
         heading.insertBefore(
@@ -134,18 +134,16 @@ final class Contents {
     }
 
     private Element line(@Nullable Element look, String text, int number, int level) {
-        Element line = element(body, "p");
+        Element line = Word.element(body, "p");
         if (look != null) {
             Element own = (Element) look.cloneNode(true);
-            if (level > 1) {
-                Element indent = element(body, "ind");
-                Word.attribute(indent, "left", Integer.toString(INDENT * (level - 1)));
-                Word.children(own, "ind").forEach(Word::remove);
-                own.appendChild(indent);
-            }
+            Word.children(own, "sectPr").forEach(Word::remove);
             line.appendChild(own);
+            if (level > 1) {
+                Word.attribute(WordProperties.put(line, "ind"), "left", Integer.toString(INDENT * (level - 1)));
+            }
         }
-        Element link = element(body, "hyperlink");
+        Element link = Word.element(body, "hyperlink");
         Word.attribute(link, "anchor", MARK + number);
         line.appendChild(link);
         Word.text(run(link, "t"), text);
@@ -172,7 +170,7 @@ final class Contents {
         }
         if (!lines.isEmpty()) {
             Element first = lines.get(0);
-            Element before = element(body, "hyperlink"); // collects the runs
+            Element before = Word.element(body, "hyperlink"); // collects the runs
             change(before, "begin");
             Word.text(run(before, "instrText"), " " + field.code() + " ");
             change(before, "separate");
@@ -183,8 +181,8 @@ final class Contents {
     }
 
     private static Element run(Element parent, String content) {
-        Element run = element(parent, "r");
-        Element inner = element(parent, content);
+        Element run = Word.element(parent, "r");
+        Element inner = Word.element(parent, content);
         run.appendChild(inner);
         parent.appendChild(run);
         return inner;
@@ -192,9 +190,5 @@ final class Contents {
 
     private static void change(Element parent, String kind) {
         Word.attribute(run(parent, "fldChar"), "fldCharType", kind);
-    }
-
-    private static Element element(Element beside, String name) {
-        return beside.getOwnerDocument().createElementNS(Word.MAIN, "w:" + name);
     }
 }

@@ -1,5 +1,8 @@
 package io.landfall.report.template;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Locale;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,19 +18,22 @@ import org.w3c.dom.Element;
  * renews only when someone asks for it.
  */
 final class Fields {
-    private static final Pattern NUMBER = Pattern.compile("\\s*SEQ\\s+(\\S+).*", Pattern.DOTALL);
-    private static final Pattern REFERENCE = Pattern.compile("\\s*REF\\s+(\\S+).*", Pattern.DOTALL);
-
     private final Element body;
+    private final Headings headings;
     private final List<Field> fields = new ArrayList<>();
 
-    private Fields(Element body) {
+    /** The levels of all headings, in their order. */
+    private final List<Integer> levels = new ArrayList<>();
+
+    private Fields(Element body, Headings headings) {
         this.body = body;
+        this.headings = headings;
     }
 
-    private record Field(StringBuilder code, List<Element> result) {
-        private Field() {
-            this(new StringBuilder(), new ArrayList<>());
+    /** A field, with the number of headings before it. */
+    private record Field(StringBuilder code, List<Element> result, int headings) {
+        private String shown() {
+            return result.stream().map(Element::getTextContent).collect(Collectors.joining());
         }
 
         private void show(String text) {
@@ -38,8 +44,8 @@ final class Fields {
     }
 
     /** Renews the fields of a body. */
-    static void renew(Element body) {
-        Fields all = new Fields(body);
+    static void renew(Element body, Headings headings) {
+        Fields all = new Fields(body, headings);
         all.collect();
         all.number();
         all.refer();
@@ -47,11 +53,10 @@ final class Fields {
 
     /** Whether a paragraph is the caption of a table or picture. */
     static boolean isCaption(Element paragraph) {
-        return Word.below(paragraph, "instrText").stream()
-                        .anyMatch(code -> NUMBER.matcher(code.getTextContent()).matches())
-                || Word.below(paragraph, "fldSimple").stream()
-                        .anyMatch(field ->
-                                NUMBER.matcher(Word.attribute(field, "instr")).matches());
+        return Stream.concat(
+                        Word.below(paragraph, "instrText").stream().map(Element::getTextContent),
+                        Word.below(paragraph, "fldSimple").stream().map(field -> Word.attribute(field, "instr")))
+                .anyMatch(code -> FieldCode.of(code).type().equals("SEQ"));
     }
 
     private void collect() {
@@ -61,7 +66,7 @@ final class Fields {
             if (Word.is(element, "fldChar")) {
                 switch (Word.attribute(element, "fldCharType")) {
                     case "begin" -> {
-                        open.push(new Field());
+                        open.push(new Field(new StringBuilder(), new ArrayList<>(), levels.size()));
                         inResult.push(false);
                     }
                     case "separate" -> {
@@ -82,28 +87,49 @@ final class Fields {
             } else if (Word.is(element, "t") && !open.isEmpty() && Boolean.TRUE.equals(inResult.peek())) {
                 open.peek().result().add(element);
             } else if (Word.is(element, "fldSimple")) {
-                Field field = new Field(new StringBuilder(Word.attribute(element, "instr")), Word.below(element, "t"));
-                fields.add(field);
+                StringBuilder code = new StringBuilder(Word.attribute(element, "instr"));
+                fields.add(new Field(code, Word.below(element, "t"), levels.size()));
+            } else if (Word.is(element, "p") && headings.level(element) > 0) {
+                levels.add(headings.level(element));
             }
         }
     }
 
+    /** The last number of a sequence, and the number of headings before it. */
+    private record Count(int number, int headings) {}
+
+    /** A field with a second argument refers to a number elsewhere, and does not count. */
     private void number() {
-        Map<String, Integer> numbers = new HashMap<>();
+        Map<String, Count> counts = new HashMap<>();
         for (Field field : fields) {
-            Matcher sequence = NUMBER.matcher(field.code());
-            if (sequence.matches()) {
-                field.show(Integer.toString(numbers.merge(sequence.group(1), 1, Integer::sum)));
+            FieldCode code = FieldCode.of(field.code());
+            if (code.type().equals("SEQ") && code.arguments().size() == 1) {
+                String sequence = code.arguments().get(0).toLowerCase(Locale.ROOT);
+                int number = next(counts.getOrDefault(sequence, new Count(0, 0)), code, field);
+                counts.put(sequence, new Count(number, field.headings()));
+                FieldResults.ofSequence(code, number, field.shown()).ifPresent(field::show);
             }
         }
+    }
+
+    /** {@code \r} sets the number, {@code \c} repeats it, and {@code \s} begins anew after a heading of its level or a higher one. */
+    private int next(Count last, FieldCode code, Field field) {
+        int deepest = code.number('s').orElse(0);
+        boolean restarts =
+                levels.subList(Math.min(last.headings(), field.headings()), field.headings()).stream().anyMatch(level -> level <= deepest);
+        return code.number('r').orElse((restarts ? 0 : last.number()) + (code.has('c') ? 0 : 1));
     }
 
     private void refer() {
         Map<String, String> marked = bookmarks();
         for (Field field : fields) {
-            Matcher reference = REFERENCE.matcher(field.code());
-            if (reference.matches() && marked.containsKey(reference.group(1))) {
-                field.show(marked.getOrDefault(reference.group(1), ""));
+            FieldCode code = FieldCode.of(field.code());
+            if (code.type().equals("REF")) {
+                code.arguments().stream()
+                        .findFirst()
+                        .map(marked::get)
+                        .flatMap(text -> FieldResults.ofReference(code, text))
+                        .ifPresent(field::show);
             }
         }
     }

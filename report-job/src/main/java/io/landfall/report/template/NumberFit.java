@@ -94,12 +94,6 @@ final class NumberFit {
 
     private void shrink(Element run, double scale) {
         String smaller = Integer.toString((int) (size(run) * scale));
-        if (Word.children(run, "rPr").isEmpty()) {
-            run.insertBefore(run.getOwnerDocument().createElementNS(Word.MAIN, "w:rPr"), run.getFirstChild());
-        }
-        Element size = TableGrid.property(run, "rPr", "sz").orElseGet(() -> (Element) Word.children(run, "rPr")
-                .get(0)
-                .appendChild(run.getOwnerDocument().createElementNS(Word.MAIN, "w:sz")));
-        Word.attribute(size, "val", smaller);
+        Word.attribute(WordProperties.put(run, "sz"), "val", smaller);
     }
 }

@@ -38,7 +38,7 @@ public record Outline(List<Block> blocks, List<Chart> charts, List<String> remar
     /** The outline of a filled template. */
     static Outline of(
             Element body,
-            Map<String, Integer> headings,
+            Headings headings,
             Map<Element, Cell> cells,
             List<Chart> charts,
             List<String> remarks,
@@ -51,11 +51,8 @@ public record Outline(List<Block> blocks, List<Chart> charts, List<String> remar
                         .toList()));
             } else if (Word.is(block, "p")) {
                 String text = Word.text(block).strip();
-                int level = Word.below(block, "pStyle").stream()
-                        .mapToInt(style -> headings.getOrDefault(Word.attribute(style, "val"), 0))
-                        .findFirst()
-                        .orElse(0);
-                if (level > 0 && !text.isEmpty()) {
+                int level = headings.level(block);
+                if (level > 0) {
                     blocks.add(new Heading(level, text));
                 } else if (Fields.isCaption(block)) {
                     blocks.add(new Caption(text));

@@ -82,6 +82,11 @@ final class Word {
         part.setAttributeNS(XML, "xml:space", "preserve");
     }
 
+    /** A new element for the document of another. */
+    static Element element(Element beside, String name) {
+        return beside.getOwnerDocument().createElementNS(MAIN, "w:" + name);
+    }
+
     static void remove(Element element) {
         Node parent = element.getParentNode();
         if (parent != null) {

@@ -91,15 +91,18 @@ final class WordFile implements AutoCloseable {
                 .toList();
     }
 
-    /** Level of a paragraph's heading, from 1; empty if it is none. */
-    Map<String, Integer> headings() {
-        Map<String, Integer> levels = new LinkedHashMap<>();
-        for (Element style : Word.below(styles.getDocumentElement(), "style")) {
-            Optional<Element> level = Word.below(style, "outlineLvl").stream().findFirst();
-            level.ifPresent(found ->
-                    levels.put(Word.attribute(style, "styleId"), Integer.parseInt(Word.attribute(found, "val")) + 1));
+    Headings headings() {
+        return new Headings(styles.getDocumentElement());
+    }
+
+    /** Word may call a file unreadable in which two drawings have one id, also if one of them is in a header or a note. */
+    void numberDrawings() {
+        int id = 1;
+        for (Element part : Stream.concat(Stream.of(body()), edges().stream()).toList()) {
+            for (Element place : Word.below(part, Word.DRAWING, "docPr")) {
+                place.setAttribute("id", Integer.toString(id++));
+            }
         }
-        return levels;
     }
 
     /** The size of usual text, in half points. */

@@ -120,12 +120,9 @@ public final class WordReport implements AutoCloseable {
         report.filler.fill(body, scope);
         report.file.edges().forEach(edge -> report.filler.fill(edge, scope));
         Word.below(body, "tbl").forEach(new NumberFit(report.filler.cells(), report.file.fontSize())::fit);
-        Fields.renew(body);
+        Fields.renew(body, report.file.headings());
         report.contents = Contents.renew(body, report.file.headings());
-        int id = 1;
-        for (Element place : Word.below(body, Word.DRAWING, "docPr")) {
-            place.setAttribute("id", Integer.toString(id++));
-        }
+        report.file.numberDrawings();
         report.file.completePictures();
         return report;
     }

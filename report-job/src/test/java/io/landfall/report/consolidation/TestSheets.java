@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class TestSheets {
         DataFormatter shown = new DataFormatter(Locale.ROOT);
         shown.setUseCachedValuesForFormulaCells(true);
         List<String> lines = new ArrayList<>();
-        for (Row row : new XSSFWorkbook(new ByteArrayInputStream(xlsx)).getSheetAt(sheet)) {
+        for (Row row : new XSSFWorkbook(OfficeSchemas.valid(xlsx)).getSheetAt(sheet)) {
             List<String> cells = new ArrayList<>();
             row.forEach(cell -> cells.add(shown.formatCellValue(cell)
                     + (cell.getCellType() == CellType.FORMULA ? "=" + cell.getCellFormula() : "")));

@@ -3,6 +3,7 @@ package io.landfall.report.excel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
 import io.landfall.report.pdf.LibreOffice;
@@ -223,7 +224,7 @@ class ExcelReportTest {
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
         office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
 
-        assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+        assertThat(lines(new XSSFWorkbook(OfficeSchemas.valid(filled)).getSheetAt(0)))
                 .contains("North|30|60")
                 .endsWith("40|80|30|40|8|20|140|3|2");
         try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
@@ -251,7 +252,7 @@ class ExcelReportTest {
                         saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
                 .fill("", List::of);
 
-        assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+        assertThat(lines(new XSSFWorkbook(OfficeSchemas.valid(filled)).getSheetAt(0)))
                 .contains("South|60" + "|120".repeat(5));
     }
 
@@ -472,7 +473,7 @@ class ExcelReportTest {
         template.setPrintArea(0, "$A$1:$C$1");
         ExcelReport report = report(saved());
         byte[] bytes = report.fill("Title", () -> List.of("Not counted: 3 rows"));
-        XSSFWorkbook filled = new XSSFWorkbook(new ByteArrayInputStream(bytes));
+        XSSFWorkbook filled = new XSSFWorkbook(OfficeSchemas.valid(bytes));
 
         assertThat(lines(filled.getSheetAt(0))).endsWith("salt", "Not counted: 3 rows");
         assertThat(filled.getPrintArea(0)).endsWith("$A$1:$C$4");
@@ -559,7 +560,7 @@ class ExcelReportTest {
     }
 
     private XSSFWorkbook filled() throws IOException {
-        return new XSSFWorkbook(new ByteArrayInputStream(report(saved()).fill("Title", List::of)));
+        return new XSSFWorkbook(OfficeSchemas.valid(report(saved()).fill("Title", List::of)));
     }
 
     private static ExcelReport report(Path template) {

@@ -3,6 +3,7 @@ package io.landfall.report.excel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.TestOffice;
@@ -154,7 +155,7 @@ class FormulaValuesTest {
     private static void assertValues(byte[] filled, List<Case> cases) throws IOException {
         DataFormatter shown = new DataFormatter(Locale.ROOT);
         shown.setUseCachedValuesForFormulaCells(true);
-        try (XSSFWorkbook workbook = new XSSFWorkbook(new ByteArrayInputStream(filled))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(filled))) {
             XSSFSheet sheet = workbook.getSheetAt(0);
             List<Case> found = new ArrayList<>();
             for (Case one : cases) {

@@ -3,6 +3,7 @@ package io.landfall.report.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.message.Message;
 import io.landfall.report.DocumentTexts;
@@ -98,7 +99,7 @@ class WordReportTest {
     @Test
     void repeatsRowsOfATableAlsoInGroups() throws IOException {
         Path template = template(document -> {
-            XWPFTable table = document.createTable(3, 2);
+            XWPFTable table = DocumentTexts.table(document, 3, 2);
             table.getRow(0).getCell(0).setText("Channel");
             table.getRow(0).getCell(1).setText("Highest");
             table.getRow(1).getCell(0).setText("{{#phases}}{{phases.name}}");
@@ -113,7 +114,7 @@ class WordReportTest {
     @Test
     void neverTakesTextForMarkupPlaceholdersOrFormulas() throws IOException {
         Path template = template(document -> {
-            XWPFTable table = document.createTable(1, 1);
+            XWPFTable table = DocumentTexts.table(document, 1, 1);
             table.getRow(0).getCell(0).setText("{{hostile.text}}");
         });
 
@@ -122,7 +123,7 @@ class WordReportTest {
         try (WordReport report = fill(template, "en")) {
             WorkbookReport.write("a", report.outline(), workbook);
         }
-        try (XSSFWorkbook read = new XSSFWorkbook(new ByteArrayInputStream(workbook.toByteArray()))) {
+        try (XSSFWorkbook read = new XSSFWorkbook(OfficeSchemas.valid(workbook.toByteArray()))) {
             assertThat(read.getSheetAt(0).getRow(2).getCell(0).getCellType()).isEqualTo(CellType.STRING);
             assertThat(read.getSheetAt(0).getRow(2).getCell(0).getStringCellValue())
                     .isEqualTo(MARKUP);
@@ -158,15 +159,14 @@ class WordReportTest {
 
     private XWPFTableRow fitted(int... widths) throws IOException {
         Path template = template(document -> {
-            XWPFTable table = document.createTable(1, 2);
-            table.getCTTbl().addNewTblGrid();
+            XWPFTable table = DocumentTexts.table(document, 1, 2);
             for (int i = 0; i < 2; i++) {
                 table.getCTTbl().getTblGrid().addNewGridCol().setW(widths[i]);
                 table.getRow(0).getCell(i).setWidth(Integer.toString(widths[i]));
                 table.getRow(0).getCell(i).setText(i == 0 ? "Sum" : "{{large.sum}}");
             }
         });
-        return new XWPFDocument(new ByteArrayInputStream(written(template)))
+        return new XWPFDocument(OfficeSchemas.valid(written(template)))
                 .getTables()
                 .get(0)
                 .getRow(0);

@@ -2,6 +2,7 @@ package io.landfall.report.xlsx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.report.document.CategoryChart;
 import io.landfall.report.document.Chart;
 import io.landfall.report.document.HeatChart;
@@ -98,6 +99,6 @@ class WorkbookReportTest {
     private static XSSFWorkbook written(List<Chart> charts) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         WorkbookReport.write("Flight", new Outline(List.of(), charts, List.of("Not counted"), false), bytes);
-        return new XSSFWorkbook(new ByteArrayInputStream(bytes.toByteArray()));
+        return new XSSFWorkbook(OfficeSchemas.valid(bytes.toByteArray()));
     }
 }

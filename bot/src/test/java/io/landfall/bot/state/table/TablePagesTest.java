@@ -3,6 +3,7 @@ package io.landfall.bot.state.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.bot.Eventually;
 import io.landfall.bot.PageFit;
 import io.landfall.bot.TestDatabase;
@@ -102,7 +103,7 @@ class TablePagesTest {
                         "SELECT ' ' || n || (SELECT string_agg(md5(n || '.' || i), '') FROM generate_series(1, 200) i) || ' ' FROM wells ORDER BY n")
                 .body();
 
-        try (XSSFWorkbook workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(file))) {
             assertThat(workbook.getSharedStringSource().getSharedStringItems()).hasSizeLessThan(200);
             assertThat(workbook.getSheetAt(0).getRow(300).getCell(0).getStringCellValue())
                     .matches(" 300[0-9a-f]{6400} ");

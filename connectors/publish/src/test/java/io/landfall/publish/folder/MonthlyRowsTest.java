@@ -2,6 +2,7 @@ package io.landfall.publish.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -59,7 +60,7 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         send("a.csv", 7, "2026-05-01");
         send("b.csv", 7, "2026-05-02");
 
-        try (XSSFWorkbook workbook = new XSSFWorkbook(Files.newInputStream(written("2026-05.xlsx")))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(written("2026-05.xlsx")))) {
             assertThat(workbook.getSheet("Rows").getLastRowNum()).isEqualTo(1);
             Row rejected = workbook.getSheet("Rejected").getRow(1);
             assertThat(List.of(0, 2, 3, 4))
@@ -144,7 +145,7 @@ class MonthlyRowsTest extends PublishedRowsFixture {
         publish(2, "{files: [xlsx]}", column.formatted("+03:00"));
         writeFiles();
 
-        try (XSSFWorkbook workbook = new XSSFWorkbook(Files.newInputStream(written("a.xlsx")))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(written("a.xlsx")))) {
             assertThat(workbook.getSheet("Rows").getRow(0).getCell(1).getStringCellValue())
                     .isEqualTo("day (UTC+03:00)");
             assertThat(workbook.getSheet("Rows").getRow(1).getCell(1).getLocalDateTimeCellValue())

@@ -3,6 +3,7 @@ package io.landfall.publish.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -298,7 +299,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
                         '=1+1;1,5;12345678901234567;2026-02-28;2026-02-28 01:02:03+00
                         """);
         try (XSSFWorkbook workbook =
-                new XSSFWorkbook(folder.resolve("2026/may.xlsx").toFile())) {
+                new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026/may.xlsx")))) {
             Row row = workbook.getSheet("Строки").getRow(1);
             assertThat(row.getCell(0).getCellType()).isEqualTo(CellType.STRING);
             assertThat(row.getCell(0).getStringCellValue()).isEqualTo("=1+1");
@@ -349,7 +350,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         writeFiles(outbox, "ru");
 
         try (XSSFWorkbook workbook =
-                new XSSFWorkbook(outbox.resolve("wells-north/rows/2026-02.xlsx").toFile())) {
+                new XSSFWorkbook(OfficeSchemas.valid(outbox.resolve("wells-north/rows/2026-02.xlsx")))) {
             assertThat(workbook.getSheet("Отклонённые"))
                     .map(row -> row.getCell(4).getStringCellValue())
                     .containsExactly(
@@ -387,7 +388,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         assertThat(folder.resolve("2026-03.csv")).content().endsWith("day,n\n2026-03-01,1\n");
         assertThat(folder.resolve("undated.csv")).content().endsWith("day,n\n,1\n");
         try (XSSFWorkbook workbook =
-                new XSSFWorkbook(folder.resolve("2026-03.xlsx").toFile())) {
+                new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026-03.xlsx")))) {
             Row rejected = workbook.getSheet("Rejected").getRow(1);
             assertThat(rejected.getCell(0).getStringCellValue()).isEqualTo("a.csv");
             assertThat(rejected.getCell(1).getNumericCellValue()).isEqualTo(3);
