@@ -2,12 +2,12 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.chat.Browser;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.SecretCode;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;

@@ -1,11 +1,10 @@
 package io.landfall.report;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.report.job.ReportOutcome;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

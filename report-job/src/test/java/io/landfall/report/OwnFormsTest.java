@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnFormsTest {
 
     private static final String UPLOAD = "0123456789abcdef";
+    private static final String IN_DOUBT = "Figures are incomplete or in doubt: see the remarks.";
 
     @TempDir
     private Path folder;
@@ -210,6 +211,7 @@ class OwnFormsTest {
             sheet.getRow(1).createCell(1).setCellValue("{{СУММ([amount]) / 1000}}");
             sheet.createRow(2).createCell(1).setCellFormula("SUM(B2:B2)");
             sheet.createRow(999).createCell(0);
+            sheet.getHeader().setRight("Форма 7");
             book.setPrintArea(0, "A1:B3");
             book.write(bytes);
         }
@@ -231,16 +233,20 @@ class OwnFormsTest {
         ReportOutcome.Ready all =
                 (ReportOutcome.Ready) sales.job().run(new ReportScope.PeriodReport("sales", Extent.ALL, "all"));
         try (XSSFWorkbook filled = new XSSFWorkbook(Files.newInputStream(DocumentTexts.of(folder, all, "xlsx")))) {
-            assertThat(filled.getSheetAt(0).getRow(2).getCell(0).toString())
+            assertThat(filled.getSheetAt(0).getHeader().getCenter())
+                    .isEqualTo("Данные неполны или требуют проверки: см. примечания.");
+            assertThat(filled.getSheetAt(0).getHeader().getRight()).isEqualTo("\nФорма 7");
+            assertThat(filled.getSheetName(filled.getActiveSheetIndex())).isEqualTo("Примечания");
+            assertThat(filled.getSheetAt(1).getRow(2).getCell(0).toString())
                     .isEqualTo("Нет файла за март 2026: South.");
-            assertThat(filled.getPrintArea(1)).startsWith("A!");
+            assertThat(filled.getPrintArea(0)).isEqualTo("A!A1:B4");
             assertThat(filled.getSheet("A").getFitToPage()).isTrue();
             assertThat(filled.getSheet("A").getLastRowNum()).isLessThan(10);
         }
     }
 
     @Test
-    void fillsFootnotesAndWarnsAboveTheForm() throws IOException {
+    void fillsFootnotesAndPutsOnlyOneLineAboveTheForm() throws IOException {
         TestRuns runs = new TestRuns(folder);
         runs.rejectARow();
         run(runs);
@@ -257,13 +263,54 @@ class OwnFormsTest {
         Path report = runs.report(new ReportScope.PeriodReport("rig", Extent.ALL, "all", Optional.of("mine")));
 
         assertThat(DocumentTexts.docx(report))
-                .endsWith("Signed")
+                .startsWith(IN_DOUBT, "Signed", "Remarks")
                 .anyMatch(line -> line.contains("rejected") && line.contains("a.csv"))
                 .anyMatch(line -> line.endsWith("lacks their verdicts: b.csv."));
         try (XWPFDocument filled = new XWPFDocument(Files.newInputStream(report))) {
             assertThat(filled.getFootnotes().get(0).getParagraphs().get(0).getText())
                     .endsWith("Pump 0042");
+            assertThat(filled.getParagraphs().get(2).getCTPPr().isSetPageBreakBefore())
+                    .isTrue();
         }
+    }
+
+    @Test
+    void theRemarksStandAtTheirMarkUnlessTheyAreTooLong() throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        upload("sales", word("Memo", "Notes: {{remarks}}", "Signed"), "sales");
+
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "few")))
+                .satisfiesExactly(
+                        line -> assertThat(line).isEqualTo(IN_DOUBT),
+                        line -> assertThat(line).isEqualTo("Memo"),
+                        line -> assertThat(line).startsWith("Notes: ").contains("South", "north-03.csv"),
+                        line -> assertThat(line).isEqualTo("Signed"));
+
+        for (int i = 0; i < 8; i++) {
+            sales.send("long name ".repeat(12) + i + ".csv", "North", 1, "'2026-03-01', 'Tea', 1, 1");
+        }
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "many")))
+                .startsWith(IN_DOUBT, "Memo", "Notes: See the last page or sheet.", "Signed", "Remarks")
+                .anyMatch(line -> line.contains("name 7.csv"));
+        assertThatThrownBy(() -> upload("sales", word("{{each sender}}|{{примечания}}"), "sales"))
+                .hasMessageContaining("can't stand in a header, a footer, a note or a repeated row");
+    }
+
+    @Test
+    void aRemarkThatOnlyExplainsLeavesThePageAsItIs() throws IOException {
+        TestHistory history =
+                new TestHistory(folder, TestHistory.contract("snapshots").replace(", {name: South}, {name: East}", ""));
+        history.accept("first.csv", 1, "North", "2026-03-09T08:00", "'Jam', 7, 1");
+        history.accept("second.csv", 1, "North", "2026-03-10T08:00", "'Jam', 5, 1");
+        upload("stock", word("In stock: {{SUM([quantity])}}"), "stock");
+
+        ReportOutcome.Ready made = (ReportOutcome.Ready) history.warehouse()
+                .job(TestSpark.SPARK, folder, folder)
+                .run(new ReportScope.PeriodReport("stock", Extent.ALL, "all"));
+
+        assertThat(DocumentTexts.docx(DocumentTexts.of(folder, made, "docx")))
+                .containsExactly(
+                        "In stock: 5", "Remarks", Message.of("totals.snapshots").english());
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.landfall.bot.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.CsvDialect;
@@ -16,6 +15,7 @@ import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.reading.landed.Inspection;
 import io.landfall.rows.inspection.InspectContent;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

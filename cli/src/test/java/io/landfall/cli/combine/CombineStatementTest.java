@@ -2,12 +2,12 @@ package io.landfall.cli.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,6 @@ package io.landfall.cli.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.cli.CommandTree;
 import io.landfall.cli.context.LocalContext;
 import io.landfall.contract.internal.history.Change;
@@ -28,6 +27,7 @@ import io.landfall.contract.text.Sha256;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.Home;
 import io.landfall.servers.FolderAsHdfs;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.totals.jdbc.Queries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package io.landfall.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.PublishLedger;
+import io.landfall.servers.OfficeSchemas;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -259,8 +259,7 @@ class NamesAndValuesTest extends PublishedRowsFixture {
                 'a' || chr(0) AS a, repeat('x', 32765) || '😀😀' AS b, 'NaN'::DOUBLE AS c, DATE '10000-01-01' AS d,
                 DATE 'infinity' AS e, TIMESTAMP '-infinity' AS f, TIMESTAMPTZ 'infinity' AS g, TIME '24:00:00' AS h,
                 ' padded ' AS i, '_x0041_' AS j, TIME '01:02:03' AS k""");
-        try (XSSFWorkbook workbook =
-                new XSSFWorkbook(OfficeSchemas.valid(outbox.resolve("wells-north/rows/a.xlsx")))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(outbox.resolve("wells-north/rows/a.xlsx")))) {
             assertThat(workbook.getSheet("Rows").getRow(1).cellIterator())
                     .toIterable()
                     .extracting(cell -> cell.getColumnIndex() < 10

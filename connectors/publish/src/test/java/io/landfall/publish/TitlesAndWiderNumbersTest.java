@@ -2,10 +2,9 @@ package io.landfall.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.ledger.PublishLedger;
-import java.nio.file.Files;
+import io.landfall.servers.OfficeSchemas;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.calculation.Calculation;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.query.FormRemarks;
 import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
 import io.landfall.report.template.FormCharts;
@@ -12,21 +13,17 @@ import io.landfall.report.template.TimelessZip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
-import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
-import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFName;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
@@ -35,7 +32,6 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 /** Makes a workbook from a template and the results of a form's queries. */
 public final class ExcelReport {
     private static final int UNITS_A_CHARACTER = 256;
-    private static final int WARNING_CHARACTERS = 70;
 
     private final Path path;
     private final Calculation calculation;
@@ -55,30 +51,21 @@ public final class ExcelReport {
 
     /**
      * The filled workbook; the same results give the same bytes.
-     * @param remarks sentences for the end of the first sheet, asked for when the sheets are filled
+     * @param remarks asked for when the sheets are filled
      * @throws ReportRefusedException if the template has a mistake
      */
-    public byte[] fill(String title, Supplier<List<String>> remarks) throws IOException {
-        return fill(title, List.of(), remarks);
-    }
-
-    /** The same, with warnings on a sheet in front of the others, so that a prescribed page keeps its layout. */
-    public byte[] fill(String title, List<String> warnings, Supplier<List<String>> remarks) throws IOException {
+    public byte[] fill(String title, Supplier<FormRemarks> remarks) throws IOException {
         ByteArrayOutputStream filled = new ByteArrayOutputStream();
         try (XSSFWorkbook template = ExcelTemplate.open(path);
                 XSSFWorkbook workbook = ExcelTemplate.open(path)) {
-            CellWriter writer = new CellWriter(workbook, formats, language);
-            fill(template, workbook, writer);
-            append(workbook, writer, remarks.get());
+            fill(template, workbook, new CellWriter(workbook, formats, language));
             workbook.getProperties().getCoreProperties().setTitle(title);
             workbook.write(filled);
         }
         // POI learns of array formulas only when it reads them.
         try (XSSFWorkbook workbook = calculation.of(filled.toByteArray())) {
             fitNumbers(workbook);
-            if (!warnings.isEmpty()) {
-                prepend(workbook, warnings);
-            }
+            new SheetRemarks(workbook, new CellWriter(workbook, formats, language), language).add(remarks.get());
             filled.reset();
             workbook.write(filled);
         }
@@ -117,42 +104,6 @@ public final class ExcelReport {
 
     private RowLayout layout(String sheet) {
         return Objects.requireNonNull(layouts.get(sheet));
-    }
-
-    private void prepend(XSSFWorkbook workbook, List<String> warnings) {
-        String heading = Message.of("own-form.warnings").in(language);
-        XSSFSheet sheet = workbook.getSheet(heading) == null ? workbook.createSheet(heading) : workbook.createSheet();
-        sheet.setColumnWidth(0, WARNING_CHARACTERS * UNITS_A_CHARACTER);
-        CellWriter writer = new CellWriter(workbook, formats, language);
-        writer.text(sheet.createRow(0).createCell(0), heading);
-        for (String warning : warnings) {
-            XSSFCell cell = sheet.createRow(sheet.getLastRowNum() + 2).createCell(0);
-            writer.text(cell, warning);
-            CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true);
-        }
-        workbook.setSheetOrder(sheet.getSheetName(), 0);
-        workbook.setActiveSheet(0);
-        workbook.setSelectedTab(0);
-    }
-
-    private static void append(XSSFWorkbook workbook, CellWriter writer, List<String> remarks) {
-        if (remarks.isEmpty()) {
-            return;
-        }
-        XSSFSheet sheet = workbook.getSheetAt(0);
-        Optional<CellRangeAddress> printed = Optional.ofNullable(workbook.getPrintArea(0))
-                .filter(area -> area.indexOf('!') == area.lastIndexOf('!'))
-                .map(area -> CellRangeAddress.valueOf(area.substring(area.indexOf('!') + 1)))
-                .filter(area -> area.getFirstRow() >= 0 && area.getFirstColumn() >= 0);
-        int column = printed.map(CellRangeAddress::getFirstColumn).orElse(0);
-        remarks.forEach(
-                remark -> writer.text(sheet.createRow(sheet.getLastRowNum() + 1).createCell(column), remark));
-        printed.ifPresent(area -> workbook.setPrintArea(
-                0,
-                column,
-                area.getLastColumn(),
-                area.getFirstRow(),
-                Math.max(area.getLastRow(), sheet.getLastRowNum())));
     }
 
     private void fitNumbers(XSSFWorkbook workbook) {

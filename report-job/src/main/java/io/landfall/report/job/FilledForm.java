@@ -62,12 +62,7 @@ public record FilledForm(
         String title = formats.fill(source.form().file().title().in(language), scope);
         String fileName = formats.fill(source.form().file().fileName().in(language), scope);
         ExcelReport excel = new ExcelReport(template.get(), queries, formats, language, office);
-        byte[] workbook = excel.fill(
-                title,
-                queries.warnings(),
-                () -> queries.unreadRemarks().stream()
-                        .map(remark -> remark.in(language))
-                        .toList());
+        byte[] workbook = excel.fill(title, queries::formRemarks);
         return new FilledForm(
                 title,
                 fileName.isEmpty() ? title : fileName,

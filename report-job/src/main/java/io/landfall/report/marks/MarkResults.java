@@ -46,11 +46,15 @@ final class MarkResults {
     private static final String LINE_TO_WRITE_ON = "_".repeat(12);
     private static final int MAX_FORMATTED_DECIMALS = 6;
 
+    /** About a third of a page. */
+    private static final int MAX_REMARKS_LENGTH = 1_000;
+
     private final ReportSource source;
     private final FormQueries queries;
     private final Predicate<WrittenMark> isUnrounded;
     private final Map<String, LedgerEntry> files;
     private final MarkValues values;
+    private Optional<String> remarks = Optional.empty();
 
     MarkResults(ReportSource source, FormQueries queries, Predicate<WrittenMark> isUnrounded) {
         this.source = source;
@@ -84,20 +88,9 @@ final class MarkResults {
                 values.files().size() == 1 && source.extent().files().isPresent() ? MarkWord.FILE : MarkWord.PERIOD;
         String whole = title
                 + values.of(new FormMark.Fact(subject)).map(name -> ", " + name).orElse("");
-        for (MarkTable table : tables) {
-            List<Row> rows = new ArrayList<>();
-            for (Line line : lines(table)) {
-                Stream<?> cells = table.marks().stream()
-                        .map(mark -> value(mark, line, rows.size() + 1).orElse(null));
-                rows.add(
-                        RowFactory.create(Stream.concat(Stream.of(whole), cells).toArray()));
-            }
-            queries.add(new ResultTable(
-                    table.name(),
-                    Stream.concat(Stream.of(TITLE), table.marks().stream().map(WrittenMark::name))
-                            .toList(),
-                    rows));
-        }
+        Map<MarkTable, List<Line>> lines = new LinkedHashMap<>();
+        tables.forEach(table -> lines.put(table, lines(table)));
+        lines.forEach((table, own) -> add(whole, table, own));
         if (isRecording) {
             ResultTable summary = queries.result("run_summary");
             Stream.of("outdated", "doubts")
@@ -106,7 +99,36 @@ final class MarkResults {
         } else {
             queries.warnOfFiles();
         }
-        queries.unreadRemarks().forEach(queries::addWarning);
+        // The remarks are known only now, since each figure may add one.
+        List<MarkTable> withRemarks = tables.stream()
+                .filter(table -> table.marks().stream().anyMatch(mark -> mark.is(MarkWord.REMARKS)))
+                .toList();
+        queries.placeRemarks(withRemarks.isEmpty() ? List.of() : showRemarks());
+        withRemarks.forEach(table -> add(whole, table, lines.getOrDefault(table, List.of())));
+    }
+
+    /** Returns the remarks that the mark shows: all, or none if they would be cut. */
+    private List<String> showRemarks() {
+        List<String> all = queries.unreadRemarks();
+        String joined = String.join(" ", all);
+        boolean fits = joined.length() <= MAX_REMARKS_LENGTH;
+        remarks = Optional.of(fits ? joined : Message.of("own-form.see-remarks").in(source.language()))
+                .filter(text -> !text.isEmpty());
+        return fits ? all : List.of();
+    }
+
+    private void add(String title, MarkTable table, List<Line> lines) {
+        List<Row> rows = new ArrayList<>();
+        for (Line line : lines) {
+            Stream<?> cells = table.marks().stream()
+                    .map(mark -> value(mark, line, rows.size() + 1).orElse(null));
+            rows.add(RowFactory.create(Stream.concat(Stream.of(title), cells).toArray()));
+        }
+        queries.add(new ResultTable(
+                table.name(),
+                Stream.concat(Stream.of(TITLE), table.marks().stream().map(WrittenMark::name))
+                        .toList(),
+                rows));
     }
 
     private List<Line> lines(MarkTable table) {
@@ -160,6 +182,9 @@ final class MarkResults {
         if (meaning instanceof FormMark.Calculated) {
             return figure(mark, line.figures().getOrDefault(mark.name(), Value.NONE));
         }
+        if (mark.is(MarkWord.REMARKS)) {
+            return remarks;
+        }
         if (meaning instanceof FormMark.EachLimit limit) {
             return Optional.ofNullable(line.limit().get(limit.word()));
         }
@@ -186,7 +211,7 @@ final class MarkResults {
         }
     }
 
-    /** The reason why a figure has no value stands in front of the document. */
+    /** The reason why a figure has no value is among the warnings. */
     private Optional<?> figure(WrittenMark mark, Value value) {
         if (value instanceof Value.Number number) {
             return Optional.of(isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()));

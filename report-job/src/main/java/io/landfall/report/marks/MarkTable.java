@@ -61,6 +61,9 @@ record MarkTable(String name, List<WrittenMark> marks) {
         if (isChart && mark.in().isEdge()) {
             return misplaced(true, Message.of("own-form.edge-chart"));
         }
+        if (mark.is(MarkWord.REMARKS)) {
+            return misplaced(mark.in().isEdge() || !name.equals(ONCE), Message.of("own-form.remarks-place"));
+        }
         if (name.equals(ONCE)) {
             return misplaced(
                     mark.is(FormMark.Each.class) || mark.is(FormMark.EachLimit.class) || mark.is(MarkWord.ROW_NUMBER),

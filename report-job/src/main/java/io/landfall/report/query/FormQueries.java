@@ -45,6 +45,10 @@ public final class FormQueries implements Results {
     private static final int MOST_KEPT_COLUMNS = 30;
     private static final String BEFORE = "SELECT * FROM (\n";
 
+    /** The reasons of remarks that only explain. Any other says that figures are incomplete or in doubt. */
+    private static final Set<String> EXPLANATIONS =
+            Set.of("replaced", "earlier", "compared", "corrected", "moved", "zone");
+
     private final SparkSession spark;
     private final ReportSource source;
     private final ReportTables tables;
@@ -56,6 +60,9 @@ public final class FormQueries implements Results {
     private final Set<String> chartsWithoutTime = new HashSet<>();
     private final Set<Message> warnings = new LinkedHashSet<>();
     private boolean warnsOfFiles;
+
+    /** Present for a form with marks: the remarks that it shows itself. */
+    private Optional<List<String>> placedRemarks = Optional.empty();
 
     /**
      * Prepares the queries of a report.
@@ -176,7 +183,7 @@ public final class FormQueries implements Results {
         warnsOfFiles = true;
     }
 
-    /** What must stand in front of a form that has no place for it. */
+    /** Why figures are incomplete or in doubt, for a form that has no place for it. */
     public synchronized List<String> warnings() {
         return warnings.stream().map(warning -> warning.in(source.language())).toList();
     }
@@ -218,14 +225,46 @@ public final class FormQueries implements Results {
                         .allMatch(file -> warnings().stream().anyMatch(warning -> warning.contains(file.label())));
     }
 
-    /** What must stand at the end of a filled form, since it has read no table that says so. */
-    public synchronized List<Message> unreadRemarks() {
-        List<Message> unread = new ArrayList<>(views.containsKey(ReportTables.OMITTED) ? List.of() : remarks());
-        if (Stream.of("files", "rejects", "warnings").noneMatch(views::containsKey)) {
-            new ReportRemarks(source, List.of()).rejected().ifPresent(unread::add);
+    /** The warnings, and then the remarks for which the form has read no table. */
+    public synchronized List<String> unreadRemarks() {
+        List<Message> unread = new ArrayList<>(warnings);
+        unread.addAll(views.containsKey(ReportTables.OMITTED) ? List.of() : remarks());
+        unreadRejects().ifPresent(unread::add);
+        return unread.stream()
+                .distinct()
+                .map(remark -> remark.in(source.language()))
+                .toList();
+    }
+
+    private Optional<Message> unreadRejects() {
+        return Stream.of("files", "rejects", "warnings").anyMatch(views::containsKey)
+                ? Optional.empty()
+                : new ReportRemarks(source, List.of()).rejected();
+    }
+
+    /** Whether the figures so far are incomplete or in doubt. */
+    public synchronized boolean isInDoubt() {
+        return !warnings.isEmpty()
+                || unreadRejects().isPresent()
+                || tables.omitted().stream().anyMatch(omitted -> !EXPLANATIONS.contains(omitted.reason()));
+    }
+
+    /** Says that the form is a page to sign, which has room only for these remarks. */
+    public synchronized void placeRemarks(List<String> shown) {
+        placedRemarks = Optional.of(shown);
+    }
+
+    /** What must be added to the form after it is filled. */
+    public synchronized FormRemarks formRemarks() {
+        List<String> texts = new ArrayList<>(unreadRemarks());
+        if (placedRemarks.isEmpty()) {
+            return FormRemarks.atEnd(texts);
         }
-        unread.removeAll(warnings);
-        return unread;
+        texts.removeAll(placedRemarks.get());
+        return new FormRemarks(
+                Optional.of(Message.of("own-form.in-doubt")).filter(any -> isInDoubt()),
+                texts,
+                Optional.of(Message.of("own-form.remarks")));
     }
 
     /** Some mistakes show only when Spark computes rows; they are named with their file like the others. */

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,7 +92,8 @@ final class Contents {
             if (level > 0) {
                 number++;
                 mark(heading, number);
-                Element line = line(look.isEmpty() ? null : look.get(0), Word.text(heading).strip(), number, level);
+                Element line = line(
+                        look.isEmpty() ? null : look.get(0), Word.text(heading).strip(), number, level);
                 if (level >= highest && level <= deepest) {
                     field.first().getParentNode().insertBefore(line, field.first());
                     lines.add(line);

@@ -29,7 +29,8 @@ final class FieldResults {
         Optional<String> capitals = switch (format.toUpperCase(Locale.ROOT)) {
             case "", "ARABIC" -> Optional.of(Integer.toString(number));
             case "ROMAN" -> Optional.of(roman(number));
-            case "ALPHABETIC" -> number > 0 && old.matches("[A-Za-z]*") ? Optional.of(letters(number)) : Optional.empty();
+            case "ALPHABETIC" ->
+                number > 0 && old.matches("[A-Za-z]*") ? Optional.of(letters(number)) : Optional.empty();
             default -> Optional.empty();
         };
         return capitals.map(text -> format.matches("[a-z].*") ? text.toLowerCase(Locale.ROOT) : text);
@@ -57,7 +58,9 @@ final class FieldResults {
                 NUMBER.matcher(text).results().map(MatchResult::group).toList();
         return numbers.stream()
                 .filter(number -> numbers.size() == 1
-                        && number.replaceFirst("\\d+", "0").replaceAll("\\d", "0").equals(picture))
+                        && number.replaceFirst("\\d+", "0")
+                                .replaceAll("\\d", "0")
+                                .equals(picture))
                 .findFirst();
     }
 

@@ -1,16 +1,14 @@
 package io.landfall.report.template;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Locale;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /**
@@ -115,8 +113,8 @@ final class Fields {
     /** {@code \r} sets the number, {@code \c} repeats it, and {@code \s} begins anew after a heading of its level or a higher one. */
     private int next(Count last, FieldCode code, Field field) {
         int deepest = code.number('s').orElse(0);
-        boolean restarts =
-                levels.subList(Math.min(last.headings(), field.headings()), field.headings()).stream().anyMatch(level -> level <= deepest);
+        boolean restarts = levels.subList(Math.min(last.headings(), field.headings()), field.headings()).stream()
+                .anyMatch(level -> level <= deepest);
         return code.number('r').orElse((restarts ? 0 : last.number()) + (code.has('c') ? 0 : 1));
     }
 

@@ -29,7 +29,8 @@ final class Headings {
                     .map(base -> styles.get(Word.attribute(base, "val")))
                     .orElse(null);
         }
-        return level.filter(found -> found.matches(LEVEL) && !Word.text(paragraph).isBlank())
+        return level.filter(
+                        found -> found.matches(LEVEL) && !Word.text(paragraph).isBlank())
                 .map(found -> Integer.parseInt(found) + 1)
                 .orElse(0);
     }

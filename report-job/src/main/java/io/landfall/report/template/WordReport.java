@@ -3,6 +3,7 @@ package io.landfall.report.template;
 import io.landfall.contract.message.Message;
 import io.landfall.report.document.Chart;
 import io.landfall.report.query.FormQueries;
+import io.landfall.report.query.FormRemarks;
 import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
 import io.landfall.report.query.source.ReportSource;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -74,25 +76,34 @@ public final class WordReport implements AutoCloseable {
                 language,
                 source.form().file().title().in(language),
                 source.form().file().fileName().in(language));
-        Element body = report.file.body();
-        Node first = body.getFirstChild();
-        queries.warnings().forEach(warning -> body.insertBefore(report.paragraph(warning), first));
-        report.remarks.addAll(queries.warnings());
-        remarks.stream().filter(text -> !report.remarks.contains(text)).forEach(report.remarks::add);
-        for (Message remark : queries.unreadRemarks()) {
-            String text = remark.in(language);
-            body.insertBefore(
-                    report.paragraph(text),
-                    Word.children(body, "sectPr").stream().findFirst().orElse(null));
-            if (!remarks.contains(text)) {
-                report.remarks.add(text);
-            }
-        }
+        Stream.of(queries.warnings(), remarks, queries.unreadRemarks())
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(report.remarks::add);
+        report.add(queries.formRemarks());
         return report;
     }
 
+    private void add(FormRemarks added) {
+        Element body = file.body();
+        added.warning().ifPresent(line -> body.insertBefore(bold(line), body.getFirstChild()));
+        Element end = Word.children(body, "sectPr").stream().findFirst().orElse(null);
+        if (added.heading().isPresent() && !added.texts().isEmpty()) {
+            Element heading = bold(added.heading().get());
+            WordProperties.put(heading, "pageBreakBefore");
+            body.insertBefore(heading, end);
+        }
+        added.texts().forEach(text -> body.insertBefore(paragraph(text), end));
+    }
+
+    private Element bold(Message text) {
+        Element paragraph = paragraph(text.in(language));
+        Word.children(paragraph, "r").forEach(run -> WordProperties.put(run, "b"));
+        return paragraph;
+    }
+
     private Element paragraph(String text) {
-        Element paragraph = file.body().getOwnerDocument().createElementNS(Word.MAIN, "w:p");
+        Element paragraph = Word.element(file.body(), "p");
         addText(paragraph, text);
         return paragraph;
     }

@@ -1,7 +1,6 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.servers.OfficeSchemas;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

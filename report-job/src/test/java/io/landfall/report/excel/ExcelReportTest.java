@@ -3,15 +3,15 @@ package io.landfall.report.excel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.TestOffice;
+import io.landfall.report.query.FormRemarks;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.template.Formats;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -218,9 +218,7 @@ class ExcelReportTest {
                         + "|=AVERAGEIF(A2:A2,A1,OFFSET(A2:A2,0,1))|=SUMPRODUCT(SUMIF(A2:A2,INDEX(A2:B2,0,1),B2:B2))"
                         + "|=SUMPRODUCT(MAX((Shops=A1)*ROW(Shops)))|=SUMPRODUCT(--(Beside>Limit))");
         sheet.setFitToPage(true);
-        byte[] filled = new ExcelReport(
-                        saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
-                .fill("", List::of);
+        byte[] filled = report(saved(), Optional.of(office)).fill("", () -> FormRemarks.atEnd(List.of()));
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
         office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
 
@@ -248,9 +246,7 @@ class ExcelReportTest {
                 "=MAX(0,(Amounts)*2)|=MAX(0,2*INDEX(Amounts,0,1))|=MAX(0,Beside*2)"
                         + "|=LOOKUP(MAX(0,Amounts*2),{0,120})|=MAX(0,IF(Limit>0,Amounts,0)*2)",
                 "");
-        byte[] filled = new ExcelReport(
-                        saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
-                .fill("", List::of);
+        byte[] filled = report(saved(), Optional.of(office)).fill("", () -> FormRemarks.atEnd(List.of()));
 
         assertThat(lines(new XSSFWorkbook(OfficeSchemas.valid(filled)).getSheetAt(0)))
                 .contains("South|60" + "|120".repeat(5));
@@ -452,8 +448,9 @@ class ExcelReportTest {
                 chart.createCategoryAxis(AxisPosition.BOTTOM),
                 chart.createValueAxis(AxisPosition.LEFT));
         data.addSeries(
-                XDDFDataSourcesFactory.fromStringCellRange(sheet, CellRangeAddress.valueOf("A2")),
-                XDDFDataSourcesFactory.fromNumericCellRange(sheet, CellRangeAddress.valueOf("B2")));
+                        XDDFDataSourcesFactory.fromStringCellRange(sheet, CellRangeAddress.valueOf("A2")),
+                        XDDFDataSourcesFactory.fromNumericCellRange(sheet, CellRangeAddress.valueOf("B2")))
+                .setTitle("Amount");
         chart.plot(data);
         XSSFSheet filled = filled().getSheetAt(0);
 
@@ -471,13 +468,14 @@ class ExcelReportTest {
     void remarksArePrintedAndTheSameResultsGiveTheSameBytes() throws IOException {
         write(sheet, "{{items.name}}");
         template.setPrintArea(0, "$A$1:$C$1");
-        ExcelReport report = report(saved());
-        byte[] bytes = report.fill("Title", () -> List.of("Not counted: 3 rows"));
+        ExcelReport report = report(saved(), Optional.empty());
+        byte[] bytes = report.fill("Title", () -> FormRemarks.atEnd(List.of("Not counted: 3 rows")));
         XSSFWorkbook filled = new XSSFWorkbook(OfficeSchemas.valid(bytes));
 
         assertThat(lines(filled.getSheetAt(0))).endsWith("salt", "Not counted: 3 rows");
         assertThat(filled.getPrintArea(0)).endsWith("$A$1:$C$4");
-        assertThat(report.fill("Title", () -> List.of("Not counted: 3 rows"))).isEqualTo(bytes);
+        assertThat(report.fill("Title", () -> FormRemarks.atEnd(List.of("Not counted: 3 rows"))))
+                .isEqualTo(bytes);
     }
 
     @Test
@@ -495,7 +493,8 @@ class ExcelReportTest {
         for (Path other : List.of(
                 Files.writeString(folder.resolve("text.xlsx"), "no zip"),
                 Path.of("../reports/data-quality/template.docx"))) {
-            assertThatThrownBy(() -> report(other).fill("", List::of)).hasMessageContaining("is no Excel workbook");
+            assertThatThrownBy(() -> report(other, Optional.empty()).fill("", () -> FormRemarks.atEnd(List.of())))
+                    .hasMessageContaining("is no Excel workbook");
         }
     }
 
@@ -560,11 +559,12 @@ class ExcelReportTest {
     }
 
     private XSSFWorkbook filled() throws IOException {
-        return new XSSFWorkbook(OfficeSchemas.valid(report(saved()).fill("Title", List::of)));
+        return new XSSFWorkbook(OfficeSchemas.valid(
+                report(saved(), Optional.empty()).fill("Title", () -> FormRemarks.atEnd(List.of()))));
     }
 
-    private static ExcelReport report(Path template) {
-        return new ExcelReport(template, new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.empty());
+    private static ExcelReport report(Path template, Optional<LibreOffice> office) {
+        return new ExcelReport(template, new GivenResults(), new Formats("ru", Map.of()), "ru", office);
     }
 
     private static ResultTable table(String columns, Row... rows) {

@@ -3,14 +3,14 @@ package io.landfall.report.excel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.TestOffice;
+import io.landfall.report.query.FormRemarks;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.template.Formats;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,7 +68,7 @@ class FormulaValuesTest {
         cases.add(new Case(false, "OFFSET(B1,ROW()-2,0)*2", "44")); // ordinary, but uses a value of LibreOffice
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
         office.prepare();
-        byte[] filled = report(cases, Optional.of(office)).fill("", List::of);
+        byte[] filled = report(cases, Optional.of(office)).fill("", () -> FormRemarks.atEnd(List.of()));
         assertValues(filled, cases);
         office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
         try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
@@ -88,7 +88,7 @@ class FormulaValuesTest {
         List<Case> cases = cases().stream().filter(one -> !one.needsOffice()).toList();
         ExcelReport report = report(cases, Optional.empty());
 
-        assertValues(report.fill("", List::of), cases);
+        assertValues(report.fill("", () -> FormRemarks.atEnd(List.of())), cases);
         assertThat(report.warning().orElseThrow().in("en"))
                 .contains("may need LibreOffice Calc for the formulas in "
                         + cells(cases, one -> one.formula().matches(".*(Гайка\\*|TEXTJOIN).*")) + ";");
@@ -101,13 +101,13 @@ class FormulaValuesTest {
                 new Case(false, "FIXED(2.675)", "2.68"),
                 new Case(false, "FIXED(-1250,-2,TRUE)", "-1300"));
 
-        assertValues(report(cases, Optional.empty(), "en").fill("", List::of), cases);
+        assertValues(report(cases, Optional.empty(), "en").fill("", () -> FormRemarks.atEnd(List.of())), cases);
     }
 
     @Test
     void withoutLibreOfficeTheOthersAreRefusedWithTheirCells() throws IOException {
         List<Case> cases = cases();
-        assertThatThrownBy(() -> report(cases, Optional.empty()).fill("", List::of))
+        assertThatThrownBy(() -> report(cases, Optional.empty()).fill("", () -> FormRemarks.atEnd(List.of())))
                 .hasMessageContaining("formulas in " + cells(cases, Case::needsOffice) + "; install it");
     }
 
@@ -124,7 +124,7 @@ class FormulaValuesTest {
 
     private void assertRefusesACircle(Optional<LibreOffice> office) {
         List<Case> circle = List.of(new Case(false, "SUM(B4:B5)+1", ""), new Case(false, "2*3", ""));
-        assertThatThrownBy(() -> report(circle, office).fill("", List::of))
+        assertThatThrownBy(() -> report(circle, office).fill("", () -> FormRemarks.atEnd(List.of())))
                 .hasMessageContainingAll("Form!B4", "circular reference");
     }
 
@@ -141,7 +141,7 @@ class FormulaValuesTest {
             })
     void refusesWhatCouldReadOutsideTheWorkbook(String formula) {
         assertThatThrownBy(() -> report(List.of(new Case(true, formula, "")), Optional.empty())
-                        .fill("", List::of))
+                        .fill("", () -> FormRemarks.atEnd(List.of())))
                 .hasMessageContaining("Form!B4 could read something outside the workbook");
     }
 

@@ -52,10 +52,12 @@ class WordFieldsTest {
         assertThat(filled(
                         styled("H1", "Loads") + table + styled("H2", "Wind") + table + styled("Annex", "Drift") + table,
                         p("{{#runs}}") + annexes + p("{{/runs}}"),
-                        p("[SEQ Annex \\r 27 \\* alphabetic=x] [SEQ Part \\r 48\\* ROMAN=X] [SEQ Part=1] [SEQ Part \\c=1]"),
+                        p(
+                                "[SEQ Annex \\r 27 \\* alphabetic=x] [SEQ Part \\r 48\\* ROMAN=X] [SEQ Part=1] [SEQ Part \\c=1]"),
                         p("[SEQ Part \\h=] [SEQ Part elsewhere=7] [SEQ Part \\* OrdText=last] [SEQ Part=1]"),
                         p("[SEQ Приложение \\* ALPHABETIC=Б]")))
-                .containsExactly("Loads", "1", "Wind", "2", "Drift", "1", "A i", "B ii", "aa XLVIII 49 49", " 7 last 52", "Б");
+                .containsExactly(
+                        "Loads", "1", "Wind", "2", "Drift", "1", "A i", "B ii", "aa XLVIII 49 49", " 7 last 52", "Б");
     }
 
     @Test
@@ -97,8 +99,17 @@ class WordFieldsTest {
                 <tbl><tblPr/><tblGrid><gridCol w:w="900"/></tblGrid><tr><tc><p><r>
                 <rPr><b/>%s<u w:val="single"/></rPr><t>{{runs.sum}}</t></r></p></tc></tr></tbl>""";
 
-        try (XWPFDocument filled = new XWPFDocument(OfficeSchemas.valid(written(template(table.formatted(""), ""), List.of())))) {
-            assertThat(filled.getTables().get(0).getRow(0).getCell(0).getParagraphs().get(0).getRuns().get(0).getFontSizeAsDouble())
+        try (XWPFDocument filled =
+                new XWPFDocument(OfficeSchemas.valid(written(template(table.formatted(""), ""), List.of())))) {
+            assertThat(filled.getTables()
+                            .get(0)
+                            .getRow(0)
+                            .getCell(0)
+                            .getParagraphs()
+                            .get(0)
+                            .getRuns()
+                            .get(0)
+                            .getFontSizeAsDouble())
                     .isLessThan(10);
         }
         Path wrong = template(table.formatted("<pStyle w:val=\"H1\"/>"), "");
@@ -119,7 +130,8 @@ class WordFieldsTest {
                 </t></r><r><fldChar w:fldCharType="begin"/></r><r><instrText>%s</instrText></r>\
                 <r><fldChar w:fldCharType="separate"/></r><r><t>%s</t></r><r><fldChar w:fldCharType="end"/></r><r><t>""";
         return "<r><t>"
-                + FIELD.matcher(text).replaceAll(found -> Matcher.quoteReplacement(field.formatted(found.group(1), found.group(2))))
+                + FIELD.matcher(text)
+                        .replaceAll(found -> Matcher.quoteReplacement(field.formatted(found.group(1), found.group(2))))
                 + "</t></r>";
     }
 
@@ -134,7 +146,10 @@ class WordFieldsTest {
                 OutputStream target = Files.newOutputStream(file)) {
             document.createStyles().setStyles(CTStyles.Factory.parse(fragment(STYLES)));
             document.getDocument().setBody(CTBody.Factory.parse(fragment(body)));
-            document.createHeader(HeaderFooterType.DEFAULT).createParagraph().getCTP().set(CTP.Factory.parse(fragment(header)));
+            document.createHeader(HeaderFooterType.DEFAULT)
+                    .createParagraph()
+                    .getCTP()
+                    .set(CTP.Factory.parse(fragment(header)));
             document.write(target);
         }
         return file;

@@ -3,7 +3,6 @@ package io.landfall.report.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.message.Message;
 import io.landfall.report.DocumentTexts;
@@ -12,7 +11,7 @@ import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.xlsx.WorkbookReport;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

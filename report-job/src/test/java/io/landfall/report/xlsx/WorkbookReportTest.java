@@ -2,14 +2,13 @@ package io.landfall.report.xlsx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.report.document.CategoryChart;
 import io.landfall.report.document.Chart;
 import io.landfall.report.document.HeatChart;
 import io.landfall.report.document.SeriesColor;
 import io.landfall.report.document.TimeChart;
 import io.landfall.report.template.Outline;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

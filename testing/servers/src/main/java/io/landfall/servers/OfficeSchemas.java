@@ -1,26 +1,23 @@
 package io.landfall.servers;
 
-import org.apache.xmlbeans.SchemaTypeSystem;
-import java.net.URLClassLoader;
-import java.net.URL;
-import java.net.URI;
-import org.apache.poi.schemas.ooxml.system.ooxml.TypeSystemHolder;
-import java.util.Collections;
-import java.util.zip.ZipFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.zip.ZipFile;
 import javax.xml.namespace.QName;
-import org.apache.xmlbeans.XmlBeans;
+import org.apache.poi.schemas.ooxml.system.ooxml.TypeSystemHolder;
+import org.apache.xmlbeans.SchemaTypeSystem;
 import org.apache.xmlbeans.XmlCursor;
 import org.apache.xmlbeans.XmlError;
 import org.apache.xmlbeans.XmlException;
@@ -57,10 +54,11 @@ public final class OfficeSchemas {
         URL lite = TypeSystemHolder.class.getProtectionDomain().getCodeSource().getLocation();
         String full = lite.toString().replace("poi-ooxml-lite", "poi-ooxml-full");
         try {
-            return (SchemaTypeSystem) new URLClassLoader(new URL[] {URI.create(full).toURL()}, onlyXmlBeans)
-                    .loadClass(TypeSystemHolder.class.getName())
-                    .getField("typeSystem")
-                    .get(null);
+            return (SchemaTypeSystem)
+                    new URLClassLoader(new URL[] {URI.create(full).toURL()}, onlyXmlBeans)
+                            .loadClass(TypeSystemHolder.class.getName())
+                            .getField("typeSystem")
+                            .get(null);
         } catch (ReflectiveOperationException | IOException e) {
             throw new IllegalStateException(full + " can't be loaded; building testing/servers fetches it", e);
         }

@@ -3,7 +3,6 @@ package io.landfall.bot.state.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.bot.Eventually;
 import io.landfall.bot.PageFit;
 import io.landfall.bot.TestDatabase;
@@ -14,7 +13,7 @@ import io.landfall.bot.state.person.Person;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.settings.WebAccess;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -2,12 +2,12 @@ package io.landfall.publish.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.ledger.PublishLedger;
+import io.landfall.servers.OfficeSchemas;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

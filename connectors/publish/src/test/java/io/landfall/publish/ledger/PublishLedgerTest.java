@@ -3,7 +3,6 @@ package io.landfall.publish.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.servers.OfficeSchemas;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -13,6 +12,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.folder.FolderTarget;
 import io.landfall.publish.server.PostgresServer;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -298,8 +298,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
                         text;share;long;day;utc
                         '=1+1;1,5;12345678901234567;2026-02-28;2026-02-28 01:02:03+00
                         """);
-        try (XSSFWorkbook workbook =
-                new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026/may.xlsx")))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026/may.xlsx")))) {
             Row row = workbook.getSheet("Строки").getRow(1);
             assertThat(row.getCell(0).getCellType()).isEqualTo(CellType.STRING);
             assertThat(row.getCell(0).getStringCellValue()).isEqualTo("=1+1");
@@ -387,8 +386,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
         assertThat(folder.resolve("2026-02.csv")).content().endsWith("day,n\n2026-02-01,2\n2026-02-28,1\n");
         assertThat(folder.resolve("2026-03.csv")).content().endsWith("day,n\n2026-03-01,1\n");
         assertThat(folder.resolve("undated.csv")).content().endsWith("day,n\n,1\n");
-        try (XSSFWorkbook workbook =
-                new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026-03.xlsx")))) {
+        try (XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(folder.resolve("2026-03.xlsx")))) {
             Row rejected = workbook.getSheet("Rejected").getRow(1);
             assertThat(rejected.getCell(0).getStringCellValue()).isEqualTo("a.csv");
             assertThat(rejected.getCell(1).getNumericCellValue()).isEqualTo(3);

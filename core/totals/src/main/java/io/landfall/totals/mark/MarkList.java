@@ -44,7 +44,7 @@ public record MarkList(DatasetContract contract, Map<String, String> parameters,
     public List<String> of(Topic topic) {
         List<Limit> limits = contract.evaluation().limits();
         Stream<String> marks = switch (topic) {
-            case REPORT -> words(EnumSet.range(MarkWord.DATASET, MarkWord.CONCLUSION)::contains);
+            case REPORT -> words(EnumSet.range(MarkWord.DATASET, MarkWord.REMARKS)::contains);
             case PARAMETERS ->
                 new Parameters(parameters)
                         .beside(contract.formulaNames()).keySet().stream().map(FormulaText::bracketed);

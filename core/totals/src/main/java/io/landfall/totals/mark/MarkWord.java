@@ -20,6 +20,10 @@ public enum MarkWord {
     REPORT_NUMBER("report number", "номер протокола", "The number that came with the run or was typed."),
     AIM("aim", "цель", "The aim that came with the run or was typed."),
     CONCLUSION("conclusion", "заключение", "The conclusion that came with the run or was typed."),
+    REMARKS(
+            "remarks",
+            "примечания",
+            "What is missing or in doubt, and what a revision changed. Not for a header, footer or note."),
     ROW_NUMBER("row number", "номер строки", "The number of a repeated row, from 1."),
     LIMIT_QUANTITY("limit quantity", "предел величина", "The channel of a limit, with its unit."),
     LIMIT_REQUIREMENT("limit requirement", "предел требование", "The bounds and the phase of a limit."),
