@@ -203,6 +203,18 @@ class FolderEvidenceTest {
     }
 
     @Test
+    void aFileWithAllAmountsInThousandsJoinsTheOthersAfterOneQuestion() throws IOException {
+        String header = "Дата;Выручка, #;Возвраты, #;Скидки, #\n";
+        write("север", header.replace("#", "руб.") + "05.01.2026;1200,10;40,50;7,25\n06.01.2026;900,25;11,75;3,50\n");
+        write("юг", header.replace("#", "тыс. руб.") + "05.01.2026;1,1;0,2;0,01\n06.01.2026;2,35;0,1;0,04\n");
+
+        JsonNode json = combine();
+
+        assertThat(json.get("questions")).hasSize(1);
+        assertThat(total(json, "Выручка, руб.")).isEqualByComparingTo("5550.35");
+    }
+
+    @Test
     void aRatePerThousandIsNotJoinedWithAPercentage() throws IOException {
         write("visits 2026-01", "Day,Town,Visits,Share per 1000\n2026-01-05,Ayr,70,4.5\n2026-01-06,Ely,90,6.1\n");
         write("visits 2026-02", "Day,Town,Visits,Share %\n2026-02-05,Ayr,75,4.7\n2026-02-06,Ely,95,5.2\n");

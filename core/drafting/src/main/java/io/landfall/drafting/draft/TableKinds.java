@@ -13,6 +13,7 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.header.HeaderHistory;
 import io.landfall.reading.header.HeaderHistory.Field;
+import io.landfall.reading.header.HeaderUnit;
 import io.landfall.reading.header.Likeness;
 import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.HeaderKey;
@@ -243,7 +244,7 @@ final class TableKinds {
         return sides.values().stream();
     }
 
-    /** The periods of a cross table count as one header. A table without headers is known by its width. */
+    /** The periods of a cross table count as one header, and so do the scales of a unit. A table without headers is known by its width. */
     private static Set<String> headers(FileSample file, Map<List<String>, Set<String>> known) {
         List<ColumnProfile> columns = file.tables().get(0).columns();
         if (!file.found().dialect().header().present()) {
@@ -255,8 +256,10 @@ final class TableKinds {
                     Set<String> headers = new HashSet<>();
                     columns.stream()
                             .filter(column -> !column.header.isBlank())
-                            .forEach(column ->
-                                    headers.add(periods.contains(column.field) ? PERIOD : HeaderKey.of(column.header)));
+                            .forEach(column -> headers.add(
+                                    periods.contains(column.field)
+                                            ? PERIOD
+                                            : HeaderKey.of(HeaderUnit.withoutScale(column.header))));
                     return headers;
                 });
     }

@@ -89,6 +89,15 @@ public record HeaderUnit(String name, String unit) {
         return new HeaderUnit(header.substring(0, start).strip(), header.substring(start));
     }
 
+    /** A header without the scale of its unit, as "Sales, EUR" for "Sales, thousand EUR". */
+    public static String withoutScale(String header) {
+        HeaderUnit own = of(header);
+        return own.scale() > 0 && own.hasMeasure()
+                ? WORD.matcher(header)
+                        .replaceAll(word -> Vocabulary.scale(word.group()).isEmpty() ? "$0" : "")
+                : header;
+    }
+
     /** Equal for the headers of one quantity. */
     public String key() {
         return HeaderKey.of(name);
