@@ -149,6 +149,11 @@ public record ShownSheet(SheetSource source, SheetView view, long from) {
                 && (view.refusal().isEmpty() || view.marks().stream().allMatch(SheetView.MarkInForce::saved));
     }
 
+    /** Whether the file has sections that its form lacks. */
+    public boolean hasFurtherSections() {
+        return allNotes().anyMatch(note -> note.code().equals("section.addable"));
+    }
+
     /** What can be said about the sheet that is shown. */
     public List<Pointing.Kind> sheetChoices() {
         boolean isRead = view.sheets().stream()

@@ -9,11 +9,13 @@ import io.landfall.contract.dataset.ReadingRules.OddValues;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.runtime.Resources;
+import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,8 +130,14 @@ public final class ContractKeys {
     public static final ContractKey<FormSections> FORM_SECTIONS = ContractKey.ofDataset(
                     FormSections.PROPERTY, FormSections.NONE, FormSectionsParser::read)
             .withSchema("""
-                    {"type": "array", "minItems": 2, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""", "The tables of a [fixed form](reports/fixed-forms.md) that has several.")
-            .onChange(OnChange.KEEP_ROWS);
+                    {"type": "array", "minItems": 2, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""", "The [sections](reports/form-sections.md) of a fixed form that has several tables.")
+            .onChange(OnChange.KEEP_ROWS)
+            .editedAs(Field.NONE, Message.of("section.all"))
+            .withWords((contract, column) -> Phrases.first(
+                    contract.get(ContractKeys.FORM_SECTIONS).all().stream()
+                            .map(FormSection::name)
+                            .toList(),
+                    FormSections.MAX));
 
     public static final ContractKey<FormVersions> FORM_VERSIONS = ContractKey.ofDataset(
                     FormVersions.PROPERTY, FormVersions.NONE, FormVersionsParser::read)
@@ -142,8 +150,10 @@ public final class ContractKeys {
     public static final ContractKey<Map<String, Boolean>> FROM_SECTION = ContractKey.ofColumn(
                     "landfall.fromSection", ContractKeys::takesSection)
             .withSchema("""
-                    {"const": true}""", "Takes the name of the row's section in a [fixed form](reports/fixed-forms.md).")
+                    {"const": true}""", "Takes the name of the row's [section](reports/form-sections.md) in a fixed form.")
             .onChange(OnChange.KEEP_ROWS)
+            .editedAs(Field.NONE, Message.of("section.takes-name"))
+            .withWords((contract, column) -> Message.of("edit.yes"))
             .asSource();
 
     /** Messages list keys in this order. */

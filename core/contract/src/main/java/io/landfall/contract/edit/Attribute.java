@@ -31,6 +31,7 @@ public enum Attribute {
     FROM_TITLE(ContractKeys.FROM_TITLE),
     /** The level of the groups whose names it holds. */
     FROM_GROUP(ContractKeys.FROM_GROUP),
+    FROM_SECTION(ContractKeys.FROM_SECTION),
     UNIT(Message.of("formula.label.unit")),
     /** It makes the column a computed one. */
     FORMULA(Message.of("formula.label.formula")),
@@ -63,6 +64,8 @@ public enum Attribute {
     SERIES(Message.of("series.label")),
     /** The columns that name the lines of a fixed form, and these lines. */
     FIXED_FORM(Message.of("lines.label")),
+    /** The whole list. */
+    FORM_SECTIONS(ContractKeys.FORM_SECTIONS),
     /** The whole list. */
     RULES(Message.of("formula.label.rules")),
     /** The whole list. */

@@ -90,7 +90,7 @@ final class Marking {
             case HEADER, NO_HEADER -> 2;
             case RANGE, FIRST_ROW, LAST_ROW -> 3;
             case SUBTOTAL, GROUP, NO_DATA, DATA -> 4;
-            case TITLE_COLUMN, TITLE_DATE, TITLE_SENDER, UNMARK -> 5;
+            case TITLE_COLUMN, TITLE_DATE, TITLE_SENDER, SECTIONS, UNMARK -> 5;
         };
     }
 
@@ -163,7 +163,7 @@ final class Marking {
                                         .filter(other -> isOfLines(other) && other.kind() != pointing.kind())
                                         .flatMap(other -> other.lines().stream())
                                         .collect(Collectors.toSet()));
-            case TITLE_COLUMN, TITLE_DATE, TITLE_SENDER, UNMARK -> {} // cells of the title become columns, not marks
+            case TITLE_COLUMN, TITLE_DATE, TITLE_SENDER, SECTIONS, UNMARK -> {} // these become columns, not marks
         }
     }
 

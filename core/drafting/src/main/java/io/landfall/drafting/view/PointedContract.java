@@ -89,7 +89,10 @@ final class PointedContract {
         }
         for (Pointing pointing : request.pointings()) {
             try {
-                apply(ofTitle(pointing));
+                apply(
+                        pointing.kind() == Pointing.Kind.SECTIONS
+                                ? AddedSections.of(new Attributes(document), file)
+                                : ofTitle(pointing));
             } catch (InvalidEditException e) {
                 problems.add(e.coded());
             }

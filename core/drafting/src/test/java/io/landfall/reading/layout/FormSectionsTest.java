@@ -156,17 +156,16 @@ class FormSectionsTest {
 
     @Test
     void singleValuesAreALastSection() throws IOException {
-        WrittenBook between =
-                staff(start(), STAFF).row("Справочно: число площадок", 3).row();
+        WrittenBook between = staff(start(), STAFF).row("Число площадок", 1).row();
         WrittenBook book =
                 signed(fuel(between, FUEL).row("Число машин", "", "", 44, "шт.").row());
         DatasetContract contract = draft(book);
 
-        assertThat(sections(contract).get(2).lines()).containsExactly("Справочно: число площадок", "Число машин");
+        assertThat(sections(contract).get(2).lines()).containsExactly("Число площадок", "Число машин");
         assertThat(greenRows(contract, book))
                 .hasSize(7)
                 .contains(
-                        "Справочно: число площадок|||||||3|Волга|2025-05-31|Справочно",
+                        "Число площадок|||||||1|Волга|2025-05-31|Справочно",
                         "Число машин|||||||44|Волга|2025-05-31|Справочно");
     }
 

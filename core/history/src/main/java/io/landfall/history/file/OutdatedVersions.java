@@ -2,6 +2,7 @@ package io.landfall.history.file;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.comparison.OlderContracts;
@@ -96,6 +97,8 @@ public final class OutdatedVersions {
         older.read(hdfs, now, List.of(version));
         return now.columns().stream()
                         .anyMatch(column -> older.differs(old.sha256(), now, column.name()) || isRetyped(old, column))
+                || old.get(ContractKeys.FORM_SECTIONS).all().size()
+                        != now.get(ContractKeys.FORM_SECTIONS).all().size()
                 || !senderValues(old, version).containsAll(senderValues(now, version))
                 || mayHaveMergedName(old, now, version)
                 || (storedDate(now).isPresent() && !storedDate(now).equals(storedDate(old)));

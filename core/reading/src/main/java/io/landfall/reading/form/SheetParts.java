@@ -7,6 +7,7 @@ import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.HeaderKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -93,16 +94,19 @@ final class SheetParts {
         return part(end).code().isPresent() ? isMemo || isApart : isMemo && isApart;
     }
 
-    /** Whether a row has a code in the open table, and a label. A lone figure in that column is a code only in a row that touches the table. */
+    /** Whether a row has a code in the open table. Apart from the table, a lone number is a code only if it may follow the last one. */
     private boolean hasCode(Row row) {
-        boolean isLone = row.filled() == 2
-                && row.line() > rows.get(end - 1).line() + 1
-                && (PartRows.isMemo(row) || PartRows.isSignature(row));
-        return !isLone
-                && part(end)
-                        .code()
-                        .filter(field -> !row.isBlank(field) && row.text(field).matches(".*\\d.*"))
-                        .isPresent();
+        Optional<Integer> field = part(end).code().filter(each -> row.text(each).matches(".*\\d.*"));
+        Row last = rows.get(end - 1);
+        if (field.isEmpty() || row.filled() > 2 || row.line() == last.line() + 1) {
+            return field.isPresent();
+        }
+        String code = row.text(field.get());
+        String before = last.text(field.get());
+        return !PartRows.isMemo(row)
+                && !PartRows.isSignature(row)
+                && code.length() == before.length()
+                && code.compareTo(before) > 0;
     }
 
     private boolean isAfterGap(int at) {

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Table;
 import io.landfall.format.record.Row;
@@ -14,6 +15,8 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.decision.Terms;
+import io.landfall.reading.form.FormBook;
+import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.ColumnNames;
 import io.landfall.reading.header.CrossTable;
 import io.landfall.reading.header.DeclaredHead;
@@ -86,7 +89,29 @@ public final class BookFinder {
                 tables.remove(sheet);
             }
         }
+        checkSections(book);
         return tables.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** A form of one table drops a further section, or stores it under the first one's columns. A person may have chosen the table. */
+    private void checkSections(Book book) throws IOException {
+        if (contract.overview().summaries().form().isEmpty()
+                || !decisions.marks().isEmpty()
+                || contract.place().isPresent()
+                || !book.sheets().stream().allMatch(Sheet::isIntact)) {
+            return;
+        }
+        List<String> sections = GuessedSections.of(FormBook.of(book)).stream()
+                .map(GuessedSections.Section::first)
+                .map(part -> part.name().isEmpty() ? part.lines().get(0) : part.name())
+                .toList();
+        if (!sections.isEmpty()) {
+            decisions.check(new Check(
+                    Check.Kind.NOTHING_LEFT_BEHIND,
+                    Check.State.FAILS,
+                    Message.of("section.one-table").with("sections", Decisions.listed(sections))));
+            decisions.note(Message.of("section.addable"));
+        }
     }
 
     /** Asks once about all extracts of a sheet, unless someone has decided on that sheet as a summary. */

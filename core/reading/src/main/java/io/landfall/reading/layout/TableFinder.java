@@ -1,5 +1,6 @@
 package io.landfall.reading.layout;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.total.TotalRules;
@@ -277,7 +278,8 @@ public final class TableFinder {
     private Set<LeftOut.Kind> declaredLines(Frame frame) {
         Set<LeftOut.Kind> declared = new HashSet<>();
         if (!frame.header().isEmpty()
-                && frame.firstLine() == contract.csv().header().skipLines() + 1
+                && (frame.firstLine() == contract.csv().header().skipLines() + 1
+                        || ContractKeys.FORM_SECTIONS.isSetIn(contract))
                 && FormRows.headerAmong(frame.titles()).isEmpty()) {
             declared.add(LeftOut.Kind.TITLE);
         }

@@ -31,7 +31,7 @@ public final class WrittenBook {
     public record Styled(double value, String format) {}
 
     /** A formula, with its stored value unless that is NaN. */
-    record Formula(String text, double value) {}
+    public record Formula(String text, double value) {}
 
     public WrittenBook sheet(String name) {
         pages.add(new Page(name, new ArrayList<>(), new ArrayList<>()));
@@ -59,7 +59,7 @@ public final class WrittenBook {
         return this;
     }
 
-    byte[] xlsx() throws IOException {
+    public byte[] xlsx() throws IOException {
         return as(FileFormat.XLSX);
     }
 

@@ -62,6 +62,8 @@ public record Pointing(
         TITLE_DATE,
         /** One cell above the header names the sender. */
         TITLE_SENDER,
+        /** A form of one table gets all sections of the file. */
+        SECTIONS,
         /** Removes the mark whose {@link SheetView.MarkInForce#id()} is the value. */
         UNMARK
     }
