@@ -92,6 +92,59 @@ class ConsolidatedTest {
     }
 
     @Test
+    void eachSectionHasItsOwnLinesOfAllVersions() throws IOException {
+        history.apply(TestHistory.CONTRACT
+                        .replace("booked, category: item", "booked, sums: [quantity, price]")
+                        .replace(", {name: East}", "")
+                + """
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.fixedForm, value: {by: [item], lines: [Tea, Salt, Rice, All, Rent]}}
+                  - property: landfall.formSections
+                    value:
+                      - {name: Goods, headers: {item: Item, quantity: Sold}, lines: [Tea, Salt, Rice, All]}
+                      - {name: Costs, headers: {item: Cost, price: Paid}, lines: [Rent]}
+                """);
+        byte[] file = TestSheets.xlsx(
+                "Stock for January 2026\nItem|Sold\nTea|1\nRice|1\nAll|=B3+B4\nCosts\nCost|Paid\nRent|1");
+        List<Table> tables = List.of(
+                table(new Syntax(Syntax.Kind.SHEET, "", List.of(1, 5), "Sheet0", List.of()), 2, 2, 3),
+                table(new Syntax(Syntax.Kind.SHEET, "", List.of(6, 8), "Sheet0", List.of()), 7, 2, 4));
+        keep("raw/form", file, new TableLayout(FileFormat.XLSX, "UTF-8", tables, Map.of()));
+        history.accept(
+                "north",
+                1,
+                "North",
+                "2026-01-31T12:00",
+                "'Tea', 1, NULL",
+                "'Rice', 2, NULL",
+                "'All', 3, NULL",
+                "'Rent', NULL, 50");
+        history.accept(
+                "south",
+                1,
+                "South",
+                "2026-01-31T12:00",
+                "'Tea', 4, NULL",
+                "'Salt', 8, NULL",
+                "'All', 12, NULL",
+                "'Rent', NULL, 20",
+                "'Fines', NULL, 7");
+
+        assertThat(TestSheets.lines(report("consolidated"), 0))
+                .containsExactly(
+                        "Stock for January 2026",
+                        "Item|Sold",
+                        "Tea|5",
+                        "Salt|8",
+                        "Rice|2",
+                        "All|15=B3+B4+B5",
+                        "Costs",
+                        "Cost|Paid",
+                        "Rent|70",
+                        "Fines|7");
+    }
+
+    @Test
     void textFilesLendOnlyTheirTitle() throws IOException {
         store(FileFormat.CSV);
 
@@ -186,20 +239,29 @@ class ConsolidatedTest {
         String text = (sender.equals("South") ? FORM.replaceAll("=[^|\n]+", "2") : FORM)
                 .formatted(sender, YearMonth.parse(month).getMonth());
         byte[] file = format == FileFormat.CSV ? text.getBytes(StandardCharsets.UTF_8) : TestSheets.xlsx(text);
-        RawCopy raw = RawCopy.single("raw/" + sender + month);
-        history.write(raw.path(), file);
-        Table table = new Table(
+        Table table = table(Syntax.ofText(Syntax.Kind.DELIMITED, "|"), 2, 2, 3, 4);
+        keep("raw/" + sender + month, file, new TableLayout(format, "UTF-8", List.of(table), Map.of()));
+        return history.accept(sender + month, 1, sender, month + "-31T12:00", rows);
+    }
+
+    private static Table table(Syntax syntax, int header, int... columns) {
+        return new Table(
                 0,
-                Syntax.ofText(Syntax.Kind.DELIMITED, "|"),
-                new Lines(2, 1, 3, "", List.of()),
-                Fields.of(new int[] {2, 3, 4}),
+                syntax,
+                new Lines(header, 1, header + 1, "", List.of()),
+                Fields.of(columns),
                 Map.of(),
                 Optional.empty(),
                 false);
+    }
+
+    /** Makes it the raw copy of the next files. */
+    private void keep(String place, byte[] file, TableLayout layout) throws IOException {
+        RawCopy raw = RawCopy.single(place);
+        history.write(raw.path(), file);
         history.amend(entry -> entry.content(Optional.of(raw), DigestUtils.sha256Hex(file))
                 .version(file.length, Instant.EPOCH)
-                .layout(Optional.of(new TableLayout(format, "UTF-8", List.of(table), Map.of()))));
-        return history.accept(sender + month, 1, sender, month + "-31T12:00", rows);
+                .layout(Optional.of(layout)));
     }
 
     private static FormArchive workbook(String lines) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
@@ -60,12 +61,18 @@ final class ConsolidatedBook {
     private final Map<Workbook, Styles> styles = new HashMap<>();
     private final Map<PictureData, Integer> pictures = new HashMap<>();
     private final List<String> ofCells = new ArrayList<>();
+    private final BiPredicate<String, String> hasMeans;
     private final String language;
     private final String notesName;
 
-    ConsolidatedBook(List<Design> designs, Function<String, Optional<Percent>> scales, String language) {
+    ConsolidatedBook(
+            List<Design> designs,
+            Function<String, Optional<Percent>> scales,
+            BiPredicate<String, String> hasMeans,
+            String language) {
         this.designs = designs;
         this.scales = scales;
+        this.hasMeans = hasMeans;
         this.language = language;
         this.notesName = Message.of("consolidated.notes").in(language);
         // Backwards, so that the first design gives the workbook its font.
@@ -98,7 +105,7 @@ final class ConsolidatedBook {
             setUpPage(design.grid().sheet(), sheet);
             texts.apply(design)
                     .forEach((at, text) -> text(SheetUtil.getCell(sheet, at.getRow(), at.getColumn()), text));
-            List<Message> doubts = new FigureCells(design, scales, sheet, totals).write();
+            List<Message> doubts = new FigureCells(design, scales, hasMeans, sheet, totals).write();
             doubts.forEach(doubt -> ofCells.add(Message.of("consolidated.on-sheet")
                     .with("sheet", sheet.getSheetName())
                     .with("text", doubt)
@@ -125,25 +132,25 @@ final class ConsolidatedBook {
         note(
                 sheet,
                 first,
+                design.lastColumn(),
                 Message.of("consolidated.in-doubt").with("sheet", notesName).in(language));
-        if (design.lastColumn() > 0) {
-            sheet.addMergedRegionUnsafe(new CellRangeAddress(first, first, 0, design.lastColumn()));
-        }
         return row -> row < first ? row : row + 2;
     }
 
     private void addNotes(String title, List<String> notes) {
         XSSFSheet sheet = workbook.createSheet(notesName);
-        sheet.setColumnWidth(0, NOTES_WIDTH * UNITS_A_CHARACTER);
+        // LibreOffice does not shrink a single column to the page.
+        sheet.setColumnWidth(0, NOTES_WIDTH / 2 * UNITS_A_CHARACTER);
+        sheet.setColumnWidth(1, sheet.getColumnWidth(0));
         sheet.setDisplayGridlines(false);
         fitToPage(sheet);
         Font bold = workbook.createFont();
         bold.setFontName(workbook.getFontAt(0).getFontName());
         bold.setBold(true);
-        note(sheet, 0, notesName + ". " + title);
+        note(sheet, 0, 1, notesName + ". " + title);
         CellUtil.setFont(sheet.getRow(0).getCell(0), bold);
         Stream.concat(notes.stream(), ofCells.stream())
-                .forEach(text -> note(sheet, Math.max(2, sheet.getLastRowNum() + 1), text));
+                .forEach(text -> note(sheet, Math.max(2, sheet.getLastRowNum() + 1), 1, text));
         sheet.forEach(this::fitHeight);
     }
 
@@ -233,9 +240,7 @@ final class ConsolidatedBook {
 
     private void fit(Sheet sheet, Design design, Design.Block block) {
         if (block.hasHead()) {
-            // A head that is too long for its column would be cut off in print.
-            sheet.getRow(block.header())
-                    .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
+            sheet.getRow(block.header()).forEach(ConsolidatedBook::fitHead);
         }
         List<Row> rows = IntStream.rangeClosed(
                         block.header(),
@@ -270,6 +275,15 @@ final class ConsolidatedBook {
             }
             widen(cell, Math.min(shown.formatCellValue(cell).length() + 2, 40));
         }
+    }
+
+    /** A head that is too long for its column would be cut off in print. It is wrapped between its words. */
+    private static void fitHead(Cell cell) {
+        if (!cell.getCellStyle().getWrapText() && cell.getCellStyle().getRotation() == 0) {
+            Stream.of(cell.toString().split("\\s+"))
+                    .forEach(word -> widen(cell, Math.min(word.length() + 2, MAX_LABEL_WIDTH)));
+        }
+        CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true);
     }
 
     /** A label is cut off where the next cell is filled. */
@@ -348,10 +362,11 @@ final class ConsolidatedBook {
                 .sum();
     }
 
-    private void note(Sheet sheet, int index, String text) {
+    private void note(Sheet sheet, int index, int lastColumn, String text) {
         Row row = sheet.createRow(index);
         row.createCell(0).setCellStyle(note);
         text(row.getCell(0), text);
+        sheet.addMergedRegionUnsafe(new CellRangeAddress(index, index, 0, Math.max(1, lastColumn)));
     }
 
     /** It stays a text also when a person edits its cell. */

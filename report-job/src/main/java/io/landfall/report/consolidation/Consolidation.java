@@ -166,13 +166,13 @@ public final class Consolidation {
         Optional<String> unit = unit(designs.get(0));
         Function<Design, SheetTexts> texts = design -> new SheetTexts(design, contract, days, unit, source.language());
         queries.warnOfFiles();
-        List<String> doubts = doubts();
-        ConsolidatedBook book = new ConsolidatedBook(designs, totals::scale, source.language());
+        List<String> doubts = queries.warnings();
+        ConsolidatedBook book = new ConsolidatedBook(designs, totals::scale, totals::hasMeans, source.language());
         book.add(
                 in(Message.of("consolidated.sheet")),
                 design -> texts.apply(design).ofAll(),
                 totals::ofAll,
-                !gaps.isEmpty() || !doubts.isEmpty());
+                !gaps.isEmpty() || queries.isInDoubt());
         for (String sender : totals.senders()) {
             List<String> names = Stream.concat(
                             Stream.of(name(sender)),
@@ -188,11 +188,6 @@ public final class Consolidation {
                             || doubts.stream().anyMatch(doubt -> names.stream().anyMatch(doubt::contains)));
         }
         return book.finish(title, notes(doubts, totals.senders()));
-    }
-
-    /** Why figures are incomplete or in doubt. */
-    private List<String> doubts() {
-        return queries.warnings();
     }
 
     /** What the report covers, then the doubts, then all other remarks. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellPropertyType;
@@ -31,11 +32,13 @@ final class FigureCells {
     static final String NO_FIGURE = "–";
 
     private static final double TOLERANCE = 1e-12;
+    private static final double MEAN_ROUNDING = 0.01;
     private static final int MAX_DEPTH = 250;
     private static final int MAX_NAMED = 10;
 
     private final Design design;
     private final Function<String, Optional<Percent>> scales;
+    private final BiPredicate<String, String> hasMeans;
     private final Sheet sheet;
     private final BiFunction<String, String, Value> totals;
     private final FormulaEvaluator evaluator;
@@ -49,10 +52,12 @@ final class FigureCells {
     FigureCells(
             Design design,
             Function<String, Optional<Percent>> scales,
+            BiPredicate<String, String> hasMeans,
             Sheet sheet,
             BiFunction<String, String, Value> totals) {
         this.design = design;
         this.scales = scales;
+        this.hasMeans = hasMeans;
         this.sheet = sheet;
         this.totals = totals;
         this.evaluator = sheet.getWorkbook().getCreationHelper().createFormulaEvaluator();
@@ -190,9 +195,10 @@ final class FigureCells {
             double value = cell.getNumericCellValue();
             // A total of 18.7 in place of the formula's 0.187 would show as 1870 %.
             holds = isNear(value, expected) || (showsPercent(cell) && isNear(100 * value, expected));
-            if (!holds && formula.joinsLines(cell.getColumnIndex())) {
+            boolean differs = !holds && !isDueToMeans(cell.getAddress(), formula, value - expected);
+            if (differs && formula.joinsLines(cell.getColumnIndex())) {
                 note(cell, Message.of("consolidated.differs"));
-            } else if (!holds && formula.text().contains("/")) {
+            } else if (differs && formula.text().contains("/")) {
                 note(cell, Message.of("consolidated.ratio"));
             }
         }
@@ -201,6 +207,18 @@ final class FigureCells {
             evaluator.clearAllCachedResultValues();
         }
         return holds;
+    }
+
+    /** Means over periods are rounded, and a quarter's wages divided by its mean headcount are not the monthly wage. */
+    private boolean isDueToMeans(CellAddress at, OwnFormula formula, double difference) {
+        int terms = formula.reads().stream()
+                .mapToInt(CellRangeAddress::getNumberOfCells)
+                .sum();
+        return (formula.text().contains("/") || Math.abs(difference) <= MEAN_ROUNDING * terms)
+                && design.blockAt(at.getRow())
+                        .map(block -> block.lines().get(at.getRow()))
+                        .filter(line -> hasMeans.test(line, figure(at)))
+                        .isPresent();
     }
 
     private static boolean isNear(double value, double expected) {

@@ -4,6 +4,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.PeriodMeans;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
@@ -26,6 +28,7 @@ final class FormTotals {
     private final List<String> formulas;
     private final List<Figure> figures;
     private final TotalRules rules;
+    private final FormFormulas ofForm;
     private final Map<String, List<Value>> ofAll = new LinkedHashMap<>();
     private final Map<String, Map<String, List<Value>>> bySender = new TreeMap<>();
 
@@ -36,6 +39,7 @@ final class FormTotals {
                 .map(formula -> parse(formula, contract, others))
                 .toList();
         this.rules = TotalRules.of(contract);
+        this.ofForm = FormFormulas.of(contract);
         if (formulas.isEmpty()) {
             return;
         }
@@ -81,6 +85,13 @@ final class FormTotals {
     boolean isAdded(String formula) {
         return !columns(formula).isEmpty()
                 && columns(formula).stream().map(rules::measure).noneMatch(rules::takesOneTime);
+    }
+
+    /** Whether a total is a mean over periods, or a ratio of a sum and such a mean. */
+    boolean hasMeans(String line, String formula) {
+        return columns(formula).stream()
+                .anyMatch(column ->
+                        rules.averages(rules.measure(column), line) || PeriodMeans.takesSums(ofForm, line, column));
     }
 
     /** How it gives a percentage; empty unless its arithmetic or the contract shows that. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -97,21 +98,20 @@ record LineSums(Grid grid, Design.Block block, BiFunction<String, String, Value>
         return all;
     }
 
+    /** A column without a total, such as one of averages, contradicts no way. */
     private boolean holds(int row, int column, Map<Integer, Integer> terms) {
         double sum = terms.entrySet().stream()
-                .mapToDouble(term -> term.getValue() * total(term.getKey(), column))
+                .mapToDouble(
+                        term -> term.getValue() * total(term.getKey(), column).orElse(0.0))
                 .sum();
-        return Math.abs(sum - total(row, column)) < TOLERANCE;
+        return total(row, column).stream().allMatch(total -> Math.abs(sum - total) < TOLERANCE);
     }
 
-    private double total(int row, int column) {
-        String line = block.lines().get(row);
-        return line == null
-                ? 0
-                : totals.apply(line, block.figures().getOrDefault(column, ""))
-                        .number()
-                        .map(BigDecimal::doubleValue)
-                        .orElse(0.0);
+    private Optional<Double> total(int row, int column) {
+        return Optional.ofNullable(block.lines().get(row))
+                .flatMap(line -> totals.apply(line, block.figures().getOrDefault(column, ""))
+                        .number())
+                .map(BigDecimal::doubleValue);
     }
 
     /** A SUM stays one, with a range for each run of rows. */

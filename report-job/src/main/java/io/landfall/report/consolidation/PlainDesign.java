@@ -28,6 +28,7 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 final class PlainDesign {
     private static final int LABEL_WIDTH = 48 * 256;
     private static final int FIGURE_WIDTH = 14 * 256;
+    private static final int MAX_UPRIGHT_COLUMNS = 4;
 
     private PlainDesign() {}
 
@@ -55,6 +56,8 @@ final class PlainDesign {
             }
             blocks.add(table(TotalRules.of(contract), section, sheet, header, texts));
         }
+        sheet.getPrintSetup()
+                .setLandscape(blocks.stream().anyMatch(block -> block.figures().size() > MAX_UPRIGHT_COLUMNS));
         return new Design("", new Grid(sheet, false, List.of()), texts, blocks, false);
     }
 

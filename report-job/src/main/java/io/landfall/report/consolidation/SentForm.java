@@ -1,7 +1,9 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.Lines;
@@ -160,15 +162,16 @@ record SentForm(
     private NavigableMap<Integer, String> rows(List<Integer> naming, List<String> lines) {
         Map<String, String> byKey = new HashMap<>();
         lines.forEach(line -> byKey.putIfAbsent(FixedForm.key(line), line));
+        FormVersions versions = contract.get(ContractKeys.FORM_VERSIONS);
         NavigableMap<Integer, String> rows = new TreeMap<>();
         for (int row = header() + table.lines().headerRows();
                 row < Math.min(cut(1, Sheets.MAX_ROWS), Sheets.MAX_ROWS);
                 row++) {
             rows.computeIfAbsent(
                     row,
-                    at -> byKey.get(FixedForm.key(naming.stream()
+                    at -> byKey.get(FixedForm.key(versions.declared(naming.stream()
                             .map(field -> texts.getOrDefault(new CellAddress(at, field), ""))
-                            .collect(Collectors.joining(" ")))));
+                            .collect(Collectors.joining(" "))))));
         }
         return rows;
     }

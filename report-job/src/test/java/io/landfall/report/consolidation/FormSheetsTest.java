@@ -33,6 +33,7 @@ import org.apache.poi.ss.usermodel.ClientAnchor;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.Workbook;
 import org.apache.poi.ss.usermodel.WorkbookFactory;
+import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class FormSheetsTest {
                 value:
                   by: [item, code]
                   lines: ["All, 01", "Clerks, 02", "Workers, 03", "Opening, 10", "Hired, 11", "Closing, 12"]
+              - {property: landfall.formVersions, value: [{line: "Hired, 11", names: ["Taken on, 11"]}]}
               - property: landfall.formSections
                 value:
                   - name: 1. Pay
@@ -104,6 +106,25 @@ class FormSheetsTest {
             "Hired, 11", List.of(2),
             "Closing, 12", List.of(6)));
 
+    @ParameterizedTest
+    @CsvSource({"true,5.01,false", "true,6,true", "false,5.01,true"})
+    void theRoundingOfMeansIsNoDoubt(boolean areMeans, BigDecimal all, boolean isInDoubt) throws IOException {
+        List<Design> designs = new LentLayout(stacked(true, "North"), List.of(), sections())
+                .designs(this::total)
+                .toList();
+        ConsolidatedBook book =
+                new ConsolidatedBook(designs, any -> Optional.empty(), (line, column) -> areMeans, "en");
+        book.add(
+                "All",
+                Design::texts,
+                (line, column) -> (line + column).equals("All, 010") ? Value.of(all) : total(line, column),
+                false);
+
+        assertThat(TestSheets.lines(book.finish("Staff", List.of()), 0).stream()
+                        .anyMatch(line -> line.contains("in doubt")))
+                .isEqualTo(isInDoubt);
+    }
+
     @Test
     void stackedSectionsHaveTheirOwnHeadersAndFormulas() throws IOException {
         byte[] report = report(stacked(true, "North"), stacked(true, "South"));
@@ -123,6 +144,15 @@ class FormSheetsTest {
                         "Hired|11|2",
                         "Closing|12|6=C9+C10",
                         "Director ____");
+    }
+
+    @Test
+    void findsALineByItsOtherName() throws IOException {
+        SentBook lender = stacked(true, "North");
+        lender.tables().get(1).texts().put(new CellAddress("A10"), "Taken on");
+
+        assertThat(TestSheets.lines(report(lender), 0))
+                .containsSequence("Opening|10|4", "Taken on|11|2", "Closing|12|6=C9+C10");
     }
 
     @Test
@@ -169,7 +199,10 @@ class FormSheetsTest {
     @Test
     void thePlainFormHasATableForEachSection() throws IOException {
         ConsolidatedBook book = new ConsolidatedBook(
-                List.of(PlainDesign.of(CONTRACT, new TreeMap<>(), sections())), any -> Optional.empty(), "en");
+                List.of(PlainDesign.of(CONTRACT, new TreeMap<>(), sections())),
+                any -> Optional.empty(),
+                (line, column) -> false,
+                "en");
         book.add("All", Design::texts, this::total, false);
 
         assertThat(TestSheets.lines(book.finish("Staff", List.of()), 0))
@@ -220,6 +253,22 @@ class FormSheetsTest {
         totals.putAll(Map.of("Typists, 21", List.of(1, 6), "All, 01", List.of(heads, pay)));
 
         assertThat(TestSheets.lines(report(stacked(true, "North")), 0)).contains(expected);
+    }
+
+    @Test
+    void aColumnWithoutATotalDoesNotDecideOnASum() throws IOException {
+        payLines.add(1, "Typists, 31");
+        payLines.add("Of which new, 32");
+        totals.put("Of which new, 32", List.of(-1, 5));
+        totals.putAll(Map.of("Typists, 31", List.of(1, 6), "All, 01", List.of(0, 96)));
+        Design design = new LentLayout(stacked(true, "North"), List.of(), sections())
+                .designs((line, column) ->
+                        column.equals("1") || line.matches(".*3\\d") ? total(line, column) : Value.NONE)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(design.grid().formula(new CellAddress("D4")).map(OwnFormula::text))
+                .contains("SUM(D5:D7)");
     }
 
     @ParameterizedTest
@@ -298,7 +347,7 @@ class FormSheetsTest {
         }
         Function<Design, SheetTexts> texts =
                 design -> new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en");
-        ConsolidatedBook book = new ConsolidatedBook(designs, any -> Optional.empty(), "en");
+        ConsolidatedBook book = new ConsolidatedBook(designs, any -> Optional.empty(), (line, column) -> false, "en");
         book.add("All", design -> texts.apply(design).ofAll(), this::total, false);
         book.add(
                 "A sender whose name fills a tab and more",

@@ -132,12 +132,13 @@ class LentLayoutTest {
 
     @Test
     void makesRoomForLongHeadsAndLabels() throws IOException {
-        SentForm lender = sent(true, "North", FORM.replace("Year to date", "Costs since start"));
+        SentForm lender = sent(true, "North", FORM.replace("This month|Year to date", "Expenditure|Costs since start"));
         lender.sheet().orElseThrow().setColumnWidth(0, 2 * 256);
 
         try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report(lender, Optional.empty())))) {
             Sheet sheet = book.getSheetAt(0);
             assertThat(sheet.getColumnWidth(0)).isGreaterThan("Tyres".length() * 256);
+            assertThat(sheet.getColumnWidth(1)).isGreaterThan("Expenditure".length() * 256);
             assertThat(sheet.getRow(3).getHeightInPoints())
                     .isEqualTo(3 * sheet.getRow(4).getHeightInPoints());
         }
@@ -205,7 +206,10 @@ class LentLayoutTest {
         Design lent = design(sent(true, "North", FORM.replaceAll("=[^|\n]+", "1")), Optional.empty())
                 .orElseThrow();
         ConsolidatedBook book = new ConsolidatedBook(
-                List.of(new Design("", lent.grid(), lent.texts(), lent.blocks(), true)), any -> Optional.empty(), "en");
+                List.of(new Design("", lent.grid(), lent.texts(), lent.blocks(), true)),
+                any -> Optional.empty(),
+                (line, column) -> false,
+                "en");
         book.add(
                 "All", any -> Map.of(), (line, column) -> column.equals("1") ? Value.NONE : total(line, column), false);
         byte[] report = book.finish("Costs", List.of());
@@ -257,7 +261,8 @@ class LentLayoutTest {
                 ContractReader.read("costs.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8)),
                 new TreeMap<>(),
                 List.of(new FilledSection(FilledSection.UNNAMED, List.of("Fuel"), FIGURES)));
-        ConsolidatedBook book = new ConsolidatedBook(List.of(design), any -> Optional.of(Percent.FRACTION), "en");
+        ConsolidatedBook book = new ConsolidatedBook(
+                List.of(design), any -> Optional.of(Percent.FRACTION), (line, column) -> false, "en");
         book.add("All", Design::texts, (line, column) -> Value.of(new BigDecimal("1.25")), false);
 
         assertThat(TestSheets.lines(book.finish("Costs", List.of()), 0)).endsWith("Fuel|1.25|125.0%");
@@ -322,7 +327,8 @@ class LentLayoutTest {
         Design design = design(lender, other).orElseThrow();
         new Heads(QUARTER, 1, "0"::equals).fit(design);
         SheetTexts texts = new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en");
-        ConsolidatedBook book = new ConsolidatedBook(List.of(design), any -> Optional.empty(), "en");
+        ConsolidatedBook book =
+                new ConsolidatedBook(List.of(design), any -> Optional.empty(), (line, column) -> false, "en");
         book.add("All", any -> texts.ofAll(), this::total, false);
         book.add("=1+1/[x]", any -> texts.of("=1+1/[x]"), this::total, false);
         return book.finish("Costs", List.of());
