@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.drafting.sample.FileSample;
@@ -20,6 +21,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.form.FormHeadline;
 import io.landfall.reading.row.HeaderKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -121,6 +124,7 @@ final class MergedSections {
             }
         }
         ObjectNode form = (ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY);
+        leadWithMoney(editor, form);
         form.set("by", Json.mapper().valueToTree(naming.values()));
         form.set("lines", Json.mapper().valueToTree(lines));
         editor.setProperty(editor.root(), FormSections.PROPERTY, declared);
@@ -132,6 +136,24 @@ final class MergedSections {
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
         }
         return new String(editor.document(), StandardCharsets.UTF_8);
+    }
+
+    /** The first section whose total is money gives the total and the headline of the form. */
+    private void leadWithMoney(ContractEditor editor, ObjectNode form) {
+        for (Section section : sections) {
+            Optional<String> total = TotalRules.of(section.contract())
+                    .total()
+                    .filter(column -> FormHeadline.isMoney(section.contract(), column));
+            if (total.isPresent()) {
+                if (!section.editor().equals(editor)) {
+                    ((ObjectNode) editor.property(editor.root(), "landfall.overview")).put("total", total.get());
+                    JsonNode own = section.editor().property(section.editor().root(), FixedForm.PROPERTY);
+                    form.remove("headline");
+                    own.optional("headline").ifPresent(headline -> form.set("headline", headline));
+                }
+                return;
+            }
+        }
     }
 
     private List<String> lines() {

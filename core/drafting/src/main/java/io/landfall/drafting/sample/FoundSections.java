@@ -15,6 +15,7 @@ import io.landfall.reading.form.FormHead;
 import io.landfall.reading.form.FormPart;
 import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.TitleParameters;
+import io.landfall.reading.layout.TitleUnit;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.title.Title;
 import java.io.IOException;
@@ -75,8 +76,7 @@ public final class FoundSections {
                     section.forms().get(0));
             List<FoundTable.Opened> tables = new ArrayList<>();
             for (List<FormPart> pages : section.forms()) {
-                tables.add(table(
-                        format, head, pages, GuessedSections.title(form, pages.get(0)), found.isEmpty(), language));
+                tables.add(table(format, head, pages, form, found.isEmpty(), language));
             }
             found.add(new Found(head, tables));
         }
@@ -126,9 +126,10 @@ public final class FoundSections {
 
     /** Each section has its own unit, so only the first has the lines of the form's title among its own. */
     private static FoundTable.Opened table(
-            FileFormat format, Head head, List<FormPart> pages, List<Row> title, boolean isFirst, String language)
+            FileFormat format, Head head, List<FormPart> pages, FormBook form, boolean isFirst, String language)
             throws IOException {
         FormPart first = pages.get(0);
+        List<Row> title = GuessedSections.title(form, first);
         List<String> names = head.hasSingleValues()
                 ? namesOfSingleValues(head, language)
                 : first.fields().stream().map(first.names()::get).toList();
@@ -141,7 +142,11 @@ public final class FoundSections {
                 ? IntStream.range(0, head.roles().size()).boxed().toList()
                 : first.naming().stream().map(first.fields()::indexOf).toList();
         Map<String, String> titles = new LinkedHashMap<>(TitleParameters.of(isFirst ? title : List.of()));
-        titles.putAll(TitleParameters.of(first.above()));
+        Map<String, String> above = TitleParameters.of(first.above());
+        titles.putAll(above);
+        if (TitleUnit.usual(List.of(above.values())).isEmpty()) {
+            TitleUnit.onCover(form).ifPresent(unit -> titles.put("title.unit", unit.text()));
+        }
         FoundTable table = new FoundTable(
                 format,
                 "",

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 final class AddedSections {
 
-    private static final List<String> NO_RULES = List.of("by", "lines", "formulas", "months");
+    private static final List<String> NO_RULES = List.of("by", "lines", "formulas", "months", "headline");
 
     private final Attributes now;
     private final Attributes draft;
@@ -144,7 +144,7 @@ final class AddedSections {
                         .forEach(edits::add);
             }
         }
-        for (Attribute total : List.of(Attribute.SUMS, Attribute.FIRST, Attribute.LAST)) {
+        for (Attribute total : List.of(Attribute.SUMS, Attribute.FIRST, Attribute.LAST, Attribute.AVERAGED)) {
             List<String> more = draft.of(total).texts().stream()
                     .filter(added::contains)
                     .map(this::name)
@@ -165,6 +165,7 @@ final class AddedSections {
         ObjectNode form = Json.mapper().createObjectNode();
         newForm.by().stream().map(this::name).forEach(form.putArray("by")::add);
         newForm.lines().forEach(form.putArray("lines")::add);
+        old.optional("headline").ifPresent(headline -> form.set("headline", headline));
         Set<String> known = oldForm.lines().stream()
                 .flatMap(line -> newForm.line(line).stream())
                 .collect(Collectors.toSet());

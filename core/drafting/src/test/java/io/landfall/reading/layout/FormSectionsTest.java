@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Check;
 import java.io.IOException;
 import java.util.List;
@@ -102,6 +103,34 @@ class FormSectionsTest {
 
         assertThat(greenRows(draft(stacked()), book)).containsExactlyInAnyOrderElementsOf(ROWS);
         assertThat(greenRows(draft(book), book)).hasSize(5).allMatch(row -> row.contains("Волга|2025-05-31"));
+    }
+
+    private static WrittenBook behindCover(String... unit) {
+        WrittenBook cover = unit.length == 0 ? start() : start().row("Единица измерения: " + unit[0]);
+        return fuel(staff(cover.sheet("А"), STAFF).sheet("Б"), FUEL);
+    }
+
+    @Test
+    void asksAboutAnotherUnitOnTheTitleSheet() throws IOException {
+        DatasetContract inThousands = draft(behindCover("тыс. руб."));
+
+        assertThat(greenRows(inThousands, behindCover("тыс. руб."))).hasSize(5);
+        assertThat(question(inThousands, behindCover("руб."))).contains("тыс. руб");
+        assertThat(question(draft(behindCover()), behindCover("тыс. руб."))).contains("тыс. руб");
+    }
+
+    @Test
+    void moneyInALaterSectionIsTheHeadline() throws IOException {
+        DatasetContract contract = draft(staff(start(), STAFF)
+                .row("Раздел 2. Затраты")
+                .row("Статья", "Код строки", "Оплачено, руб.")
+                .row("Свет", "21", 7100)
+                .row("Вода", "22", 950)
+                .row("Итого", "23", 8050));
+
+        assertThat(TotalRules.of(contract).total().map(contract::titleOf)).contains("Оплачено, руб.");
+        assertThat(TotalRules.of(contract).form().orElseThrow().headline().toString())
+                .contains("Итого, 23");
     }
 
     @Test

@@ -69,6 +69,14 @@ public record FormBook(List<FormPart> parts, Map<Sheet, List<Row>> titles, List<
                 "too-many-rows", Message.of("section.too-many-lines").with("max", UnitTotals.MAX_UNITS));
     }
 
+    /** The rows of the title sheets: those without a table that stand before the first one. */
+    public List<List<Row>> covers() {
+        return titles.entrySet().stream()
+                .takeWhile(each -> parts.stream().noneMatch(part -> part.sheet().equals(each.getKey())))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     /** The title of a part: that of its own sheet, unless another sheet has more of what is wanted. */
     public List<Row> title(FormPart part, Function<Title, Long> wanted) {
         return Stream.concat(Stream.of(titles.getOrDefault(part.sheet(), List.of())), titles.values().stream())

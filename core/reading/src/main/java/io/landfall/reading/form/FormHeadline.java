@@ -14,8 +14,7 @@ public final class FormHeadline {
     /** The first of some columns that has money, or else the first. */
     public static String column(DatasetContract contract, List<String> columns) {
         return columns.stream()
-                .filter(name ->
-                        isMoney(contract.columns().get(contract.indexOf(name)).titleWithUnit()))
+                .filter(name -> isMoney(contract, name))
                 .findFirst()
                 .orElse(columns.get(0));
     }
@@ -28,6 +27,11 @@ public final class FormHeadline {
                 .filter(line -> Vocabulary.starts(Meaning.SURE_TOTAL, line) || Vocabulary.starts(Meaning.TOTAL, line))
                 .toList();
         return (totals.size() == 1 ? totals : candidates).stream().findFirst();
+    }
+
+    /** Whether the title or the unit of a column names a currency. */
+    public static boolean isMoney(DatasetContract contract, String column) {
+        return isMoney(contract.columns().get(contract.indexOf(column)).titleWithUnit());
     }
 
     /** Whether it names a currency. */

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the tables of a workbook whose contract has {@code landfall.formSections}: one for each {@link FormPart} that is a section. */
 final class SectionFinder {
@@ -56,6 +57,7 @@ final class SectionFinder {
         form.parts().forEach(part -> choice.of(part).ifPresent(section -> known.put(part, section)));
         refuseOtherFile(form, known);
         askAboutOthers(book, form, known);
+        askAboutUnit(form, known);
         // The sheets of one workbook may be the forms of several months or senders.
         Map<List<Object>, List<Found>> filled = new LinkedHashMap<>();
         for (Map.Entry<FormPart, FormSection> each : known.entrySet()) {
@@ -137,6 +139,20 @@ final class SectionFinder {
                 .toList();
         if (!hidden.isEmpty()) {
             decisions.note(Message.of("sheet.hidden").with("sheets", Decisions.listed(hidden)));
+        }
+    }
+
+    /** A draft declares the unit of the title sheet for each section that names none itself. */
+    private void askAboutUnit(FormBook form, Map<FormPart, FormSection> known) throws IOException {
+        Optional<TitleUnit> unit = TitleUnit.onCover(form);
+        if (unit.isEmpty()) {
+            return;
+        }
+        for (FormPart part : form.parts()) {
+            FormSection section = known.get(part);
+            if (section != null && TitleUnit.above(SheetHead.of(part).frame()).isEmpty()) {
+                TitleUnit.check(unit.get(), new Terms(choice.local(section, List.of()), decisions, terms.declared()));
+            }
         }
     }
 

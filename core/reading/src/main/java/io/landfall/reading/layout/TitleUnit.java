@@ -6,6 +6,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.decision.Terms;
+import io.landfall.reading.form.FormBook;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.question.TitleQuestions;
 import io.landfall.reading.row.Frame;
@@ -82,6 +83,13 @@ public record TitleUnit(String text, String scale, String measure) {
                                 .noneMatch(cell -> Vocabulary.measure(cell).equals(unit.measure())));
     }
 
+    /** The unit that the title sheets of a form name. It holds for the sections that name none. */
+    public static Optional<TitleUnit> onCover(FormBook form) {
+        return in(form.covers().stream()
+                .flatMap(rows -> TitleParameters.of(rows).values().stream())
+                .toList());
+    }
+
     /** That of {@code landfall.titleUnit}. */
     static Optional<TitleUnit> declared(DatasetContract contract) {
         return in(contract.reading().titleUnit().stream().toList());
@@ -93,13 +101,15 @@ public record TitleUnit(String text, String scale, String measure) {
                 || (!measure.isEmpty() && !other.measure.isEmpty() && !measure.equals(other.measure));
     }
 
-    /** Asks if a table has another unit than the contract, or a scale of which the contract knows nothing. */
     static void check(Frame frame, Terms terms) throws UnreadableFileException {
         Optional<TitleUnit> found = above(frame);
-        if (found.isEmpty()) {
-            return;
+        if (found.isPresent()) {
+            check(found.get(), terms);
         }
-        TitleUnit unit = found.get();
+    }
+
+    /** Asks if a table has another unit than the contract, or a scale of which the contract knows nothing. */
+    static void check(TitleUnit unit, Terms terms) throws UnreadableFileException {
         Optional<TitleUnit> declared = declared(terms.contract());
         if (declared.map(unit::differsFrom)
                 .orElseGet(() -> terms.decisions().readsStructure()
