@@ -29,6 +29,7 @@ public final class Edits {
         RecordingEdits recording = new RecordingEdits(editor);
         SeriesEdits series = new SeriesEdits(editor);
         FormulaEdits formulas = new FormulaEdits(editor);
+        SectionEdits sections = new SectionEdits(editor);
         for (Edit edit : series.completed(edits).stream()
                 .sorted(Comparator.comparing(Edit::set))
                 .toList()) {
@@ -72,6 +73,7 @@ public final class Edits {
         columns.finish();
         formulas.finish(columns.dropped());
         dataset.finish(columns.dropped());
+        sections.finish(columns.dropped());
         recording.finish(columns.dropped());
         series.finish(columns.dropped());
         try {

@@ -6,11 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Check;
+import io.landfall.drafting.draft.ContractDraft;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -211,6 +218,115 @@ class FormSectionsTest {
         assertThat(Reading.answered(contract, further.xlsx(), 0).rows()).isEqualTo(ROWS);
         assertThat(question(contract, stacked().row("Число машин", "", "", 44))).contains("'Число машин'");
         assertThat(question(contract, stacked().row("Уголь", "03", "т", 6, 1))).contains("Уголь");
+    }
+
+    @Test
+    void aTotalBelowAGapIsNoSingleValue() throws IOException {
+        assertThat(sections(draft(staff(start(), "").row("Итого", "", 60, 24)))).isEmpty();
+        assertThat(sections(draft(staff(start(), "").row("По гаражу", "", 60, 24))))
+                .isEmpty();
+        assertThat(sections(draft(staff(start(), "").row("Итого:", "", 60)))).isEmpty();
+    }
+
+    @Test
+    void aListWithNumberedRowsIsNoForm() throws IOException {
+        WrittenBook journal = start().row("№ строки", "Покупатель", "Сумма");
+        IntStream.rangeClosed(1, 250).forEach(row -> journal.row(row, "Клиент " + row % 7, 100 + row % 53));
+
+        assertThat(sections(draft(journal.row().row("", "К оплате", 31_000)))).isEmpty();
+    }
+
+    @Test
+    void plainTablesOfOneSenderAreNoForm() throws IOException {
+        WrittenBook book = start().row("Товар", "Количество", "Сумма")
+                .row("Болты", 4, 80)
+                .row("Гайки", 5, 150)
+                .row("Пилы", 1, 400)
+                .sheet("Клиенты")
+                .row("Клиент", "Город", "Скидка")
+                .row("Орлов", "Тверь", 5)
+                .row("Громов", "Тула", 7);
+
+        assertThat(sections(draft(book))).isEmpty();
+    }
+
+    @Test
+    void anEstimateThatRepeatsItsHeaderIsOneList() throws IOException {
+        WrittenBook estimate = start();
+        for (String part : List.of("Раздел 1. Стены", "Раздел 2. Кровля")) {
+            estimate.row(part).row("Наименование", "Количество", "Цена", "Сумма");
+            IntStream.rangeClosed(2, 5).forEach(count -> estimate.row(part.substring(10) + count, count, 7, 7 * count));
+            estimate.row();
+        }
+
+        assertThat(sections(draft(estimate))).isEmpty();
+    }
+
+    private static DatasetContract edited(Function<DatasetContract, Edit> edit) throws IOException {
+        ContractDraft draft = Reading.draft(
+                Reading.file("Гараж Волга май 2025.xlsx", stacked().xlsx()));
+        ContractEditor editor = new ContractEditor(Reading.utf8(draft.yaml()));
+        Edits.apply(List.of(edit.apply(draft.contract())), editor);
+        return editor.contract();
+    }
+
+    private static Edit header(DatasetContract contract, int column, String header) {
+        return Edit.of(contract.columns().get(column).name(), Attribute.HEADER, header);
+    }
+
+    private static WrittenBook fuelWith(String header, String wood) {
+        return staff(start(), STAFF)
+                .row(FUEL)
+                .row("Вид", "Код строки", "Ед. изм.", "Всего", header)
+                .row("Бензин", "01", "т", 417, 35)
+                .row(wood, "02", "куб. м", 58, 19);
+    }
+
+    @Test
+    void aSectionFollowsEditsOfItsColumns() throws IOException {
+        assertThat(greenRows(edited(contract -> header(contract, 5, "")), stacked()))
+                .contains("Всего|01||30|12||Волга|2025-05-31|" + STAFF, "Бензин|01|т|||35|Волга|2025-05-31|" + FUEL);
+        assertThat(greenRows(edited(contract -> header(contract, 6, "Утечка")), fuelWith("Утечка", "Дрова")))
+                .isEqualTo(ROWS);
+    }
+
+    @Test
+    void aLaterColumnIsReadInTheSectionThatHasIt() throws IOException {
+        WrittenBook wider = staff(start(), STAFF)
+                .row(FUEL)
+                .row("Вид", "Код строки", "Ед. изм.", "Всего", "Потери", "Запас")
+                .row("Бензин", "01", "т", 417, 35, 77)
+                .row("Дрова", "02", "куб. м", 58, 19, 88);
+        DatasetContract contract = edited(old -> Edit.of("stock", Attribute.HEADER, "Запас"));
+
+        assertThat(greenRows(contract, wider)).contains(ROWS.get(0) + "|", ROWS.get(3) + "|77", ROWS.get(4) + "|88");
+        assertThat(greenRows(contract, stacked())).contains(ROWS.get(3) + "|");
+    }
+
+    @Test
+    void aSectionFollowsEditsOfTheLines() throws IOException {
+        DatasetContract contract = edited(old -> Edit.of(
+                "",
+                Attribute.FIXED_FORM,
+                Map.of(
+                        "by",
+                        old.overview().summaries().form().orElseThrow().by(),
+                        "lines",
+                        List.of(
+                                "Всего, 01",
+                                "водители, 02",
+                                "механики, 03",
+                                "сторожа, 04",
+                                "Бензин, 01, т",
+                                "Щепа, 02, куб. м"))));
+
+        assertThat(sections(contract))
+                .map(FormSection::lines)
+                .containsExactly(
+                        List.of("Всего, 01", "водители, 02", "механики, 03", "сторожа, 04"),
+                        List.of("Бензин, 01, т", "Щепа, 02, куб. м"));
+        assertThatThrownBy(() -> edited(old -> Edit.of("", Attribute.FIXED_FORM, "")))
+                .hasMessageContaining("Keep these columns chosen");
     }
 
     private static String question(DatasetContract contract, WrittenBook book) throws IOException {

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Says which parts of a workbook are the sections of one form, without a contract. */
 public final class GuessedSections {
@@ -77,7 +78,7 @@ public final class GuessedSections {
                                 .distinct()
                                 .count()
                         == 1
-                && sections.stream().map(Section::first).anyMatch(part -> isOfForm(part, title(book, part)));
+                && sections.stream().map(Section::first).anyMatch(part -> isOfForm(part, title(book, part), sections));
         return isForm ? sections : List.of();
     }
 
@@ -89,17 +90,35 @@ public final class GuessedSections {
                         + (TitleRoles.senders(title).isEmpty() ? 0 : 1));
     }
 
-    private static boolean isOfForm(FormPart part, List<Row> title) {
+    private static boolean isOfForm(FormPart part, List<Row> title, List<Section> all) {
         if (part.hasSingleValues()) {
             return false;
         }
         boolean hasCodes = part.names().stream().anyMatch(PartRows::namesLineCodes);
         boolean hasSender = !TitleRoles.senders(new Title(title)).isEmpty();
-        boolean hasCaption = Vocabulary.starts(Meaning.SECTION, part.name());
+        boolean hasCaption = PartRows.namesSection(part.name());
         return FormHead.of(new Frame(title, part.header(), part.numbering(), part.names(), part.body()))
                         .isPresent()
-                || (hasSender && (hasCodes || hasCaption))
+                || (hasSender && hasCodes && !countsRows(part))
+                || (hasSender && hasCaption && all.stream().noneMatch(other -> areOneList(part, other.first())))
                 || (hasCodes && (hasCaption || !part.numbering().isEmpty()));
+    }
+
+    /** An invoice or a journal numbers its rows, too: 1, 2, 3 under a header such as "Line no". */
+    private static boolean countsRows(FormPart part) {
+        List<String> codes = part.code().stream()
+                .filter(field ->
+                        !Vocabulary.occursIn(Meaning.LINE_CODE, part.names().get(field)))
+                .flatMap(field ->
+                        part.rows().stream().filter(row -> !row.isBlank(field)).map(row -> row.text(field)))
+                .toList();
+        return !codes.isEmpty()
+                && IntStream.range(0, codes.size()).allMatch(at -> codes.get(at).equals(String.valueOf(at + 1)));
+    }
+
+    /** An estimate repeats its header under each caption, above other items. */
+    private static boolean areOneList(FormPart part, FormPart other) {
+        return part.keys().equals(other.keys()) && Collections.disjoint(part.lines(), other.lines());
     }
 
     /** Equal headers are different sections only under captions such as "Section 1" and "Section 2". */

@@ -70,15 +70,29 @@ final class PartRows {
     }
 
     static boolean namesLineCodes(String header) {
-        return Vocabulary.occursIn(Meaning.LINE_CODE, header) || Vocabulary.is(Meaning.LINE_NUMBER, header);
+        return Vocabulary.occursIn(Meaning.LINE_CODE, header)
+                || (!header.isEmpty() && Vocabulary.is(Meaning.LINE_NUMBER, header));
     }
 
     static boolean isCaption(String text) {
-        return Vocabulary.starts(Meaning.SECTION, text) || ORDINAL.matcher(text).matches();
+        return namesSection(text) || ORDINAL.matcher(text).matches();
+    }
+
+    /** Whether it begins with a word such as "Section". The vocabulary also accepts a text without words. */
+    static boolean namesSection(String text) {
+        return !Vocabulary.wordsOf(text).isEmpty() && Vocabulary.starts(Meaning.SECTION, text);
     }
 
     static boolean isMemo(Row row) {
         return Vocabulary.starts(Meaning.MEMO, row.texts().get(0));
+    }
+
+    /** Whether its label is only a word such as "Total", which names no value of its own. */
+    static boolean isBareTotal(Row row) {
+        String label = Vocabulary.wordsOf(row.text(label(row)));
+        return Vocabulary.is(Meaning.TOTAL, label)
+                || Vocabulary.is(Meaning.SURE_TOTAL, label)
+                || Vocabulary.is(Meaning.SUBTOTAL, label);
     }
 
     /** Whether it begins like a signature, a contact or a footnote. */

@@ -88,10 +88,21 @@ final class SheetParts {
         }
         boolean isMemo = rows.subList(end, at + 1).stream().anyMatch(PartRows::isMemo);
         boolean isApart = IntStream.rangeClosed(end, at).anyMatch(this::isAfterGap);
-        if (!(isMemo || isApart) || hasCode(row)) {
+        if (!(isMemo || isApart) || hasCode(row) || (!isMemo && endsTable(row))) {
             return false;
         }
         return part(end).code().isPresent() ? isMemo || isApart : isMemo && isApart;
+    }
+
+    /** Whether a row below a gap is still of the open table: a bare total, or a line with figures in two of its columns. */
+    private boolean endsTable(Row row) {
+        FormPart table = part(end);
+        return PartRows.isBareTotal(row)
+                || PartRows.fields(row, CellKind.NUMBER)
+                                .filter(field -> table.fields().contains(field)
+                                        && !table.naming().contains(field))
+                                .count()
+                        > 1;
     }
 
     /** Whether a row has a code in the open table. Apart from the table, a lone number is a code only if it may follow the last one. */

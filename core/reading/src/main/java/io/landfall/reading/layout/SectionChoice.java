@@ -12,11 +12,13 @@ import io.landfall.reading.form.FormPart;
 import io.landfall.reading.header.ColumnNames;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Says which section of a contract a part of a workbook is, by its headers, its lines and its caption. */
 final class SectionChoice {
@@ -67,6 +69,17 @@ final class SectionChoice {
     private static double share(Set<String> some, Set<String> others) {
         return (double) some.stream().filter(others::contains).count()
                 / Math.max(1, Math.max(some.size(), others.size()));
+    }
+
+    /** A column that the contract got later is in no section. It is read in the table that has its header. */
+    FormSection widened(FormSection section, FormPart part) {
+        Map<String, String> headers = new LinkedHashMap<>(section.headers());
+        IntStream.of(new ColumnNames(contract).match(part.names()))
+                .filter(index -> index >= 0)
+                .mapToObj(contract.columns()::get)
+                .filter(column -> sections.stream().noneMatch(each -> each.hasColumn(column.name())))
+                .forEach(column -> headers.put(column.name(), column.source()));
+        return new FormSection(section.name(), headers, section.lines(), section.unit());
     }
 
     /**

@@ -195,7 +195,9 @@ final class SectionFinder {
     }
 
     private Table table(int entry, Found found, List<String> lines) throws IOException {
-        FormSection section = found.part().hasSingleValues() ? named(found.section(), found.part()) : found.section();
+        FormSection section = found.part().hasSingleValues()
+                ? named(found.section(), found.part())
+                : choice.widened(found.section(), found.part());
         SheetHead head = SheetHead.of(found.part());
         DatasetContract local = choice.local(section, lines);
         Frame frame = found.part().hasSingleValues()
