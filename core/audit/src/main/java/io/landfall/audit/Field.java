@@ -11,11 +11,20 @@ import java.util.function.Predicate;
  * @param name the header that the contract declares for it; empty if it is not stored
  * @param amount its place among the columns of the statement, or -1
  * @param factor by which the statement converts its cells to the unit of its column
+ * @param renamedLines the lines of a form that the contract stores under these names, whatever a file calls them; empty unless the field names lines
  */
-public record Field(String name, Type type, int amount, BigDecimal factor) {
+public record Field(String name, Type type, int amount, BigDecimal factor, List<String> renamedLines) {
 
     /** A field that no column reads. */
     public static final Field UNREAD = new Field("", Type.UNREAD, -1, BigDecimal.ONE);
+
+    public Field {
+        renamedLines = List.copyOf(renamedLines);
+    }
+
+    public Field(String name, Type type, int amount, BigDecimal factor) {
+        this(name, type, amount, factor, List.of());
+    }
 
     /** What its column holds. */
     public enum Type {

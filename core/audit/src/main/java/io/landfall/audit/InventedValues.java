@@ -160,12 +160,14 @@ final class InventedValues {
                 .isPresent();
     }
 
-    /** Lines that continue a text are added to it, and a sheet's numbers and dates are spelled anew. */
+    /** Lines that continue a text are added to it, a sheet's numbers and dates are spelled anew, and a form's line gets its declared name. */
     private boolean isTextIn(Row row, String stored) {
         return !row.type(field).isWritten()
                 || stored.isEmpty()
                 || stored.equals(row.text(field))
-                || Cells.key(stored).contains(Cells.key(row.text(field)));
+                || Cells.key(stored).contains(Cells.key(row.text(field)))
+                || column.renamedLines().stream()
+                        .anyMatch(line -> Cells.key(line).contains(Cells.key(stored)));
     }
 
     List<Finding> findings(boolean mayFill) {

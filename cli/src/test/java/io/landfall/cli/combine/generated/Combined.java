@@ -31,6 +31,7 @@ record Combined(int exitCode, JsonNode json, String table, String errors) {
         return run(
                 folder,
                 options.isEmpty() ? "" : "-answered",
+                ".csv",
                 Stream.concat(options.stream(), Stream.of("--yes")).toList(),
                 InputStream.nullInputStream(),
                 new ByteArrayOutputStream());
@@ -39,15 +40,26 @@ record Combined(int exitCode, JsonNode json, String table, String errors) {
     /** Runs as on a terminal, whose prompts go to {@code screen}. The names of the results end with "-answered". */
     static Combined onTerminal(Path folder, List<String> options, InputStream keyboard, ByteArrayOutputStream screen)
             throws IOException {
-        return run(folder, "-answered", options, keyboard, screen);
+        return run(folder, "-answered", ".csv", options, keyboard, screen);
+    }
+
+    /** Writes a workbook beside the folder, under its name. The result's {@code table} is empty. */
+    static Combined toWorkbook(Path folder, List<String> options, InputStream keyboard, ByteArrayOutputStream screen)
+            throws IOException {
+        return run(folder, "", ".xlsx", options, keyboard, screen);
     }
 
     private static Combined run(
-            Path folder, String suffix, List<String> options, InputStream keyboard, ByteArrayOutputStream err)
+            Path folder,
+            String suffix,
+            String extension,
+            List<String> options,
+            InputStream keyboard,
+            ByteArrayOutputStream err)
             throws IOException {
         Path root = folder.toAbsolutePath().getParent();
         String name = folder.getFileName().toString();
-        Path table = root.resolve(name + suffix + ".csv");
+        Path table = root.resolve(name + suffix + extension);
         Files.deleteIfExists(table);
         Files.deleteIfExists(root.resolve(name + ".answers.odcs.yaml")); // each call is a first one
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -61,7 +73,7 @@ record Combined(int exitCode, JsonNode json, String table, String errors) {
         int code = VerbLine.literal(new CombineCommand(context, terminal, keyboard))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
                 .setExecutionExceptionHandler((failure, command, parsed) -> terminal.report(failure))
-                .execute(Stream.concat(Stream.of(name, "--json", "--out", name + suffix + ".csv"), options.stream())
+                .execute(Stream.concat(Stream.of(name, "--json", "--out", name + suffix + extension), options.stream())
                         .toArray(String[]::new));
         String errors = err.toString(StandardCharsets.UTF_8);
         if (code != 0 && code != 3) {
@@ -71,7 +83,7 @@ record Combined(int exitCode, JsonNode json, String table, String errors) {
         return new Combined(
                 code,
                 new ObjectMapper().readTree(out.toByteArray()),
-                Files.exists(table) ? Files.readString(table) : "",
+                extension.equals(".csv") && Files.exists(table) ? Files.readString(table) : "",
                 errors);
     }
 

@@ -176,7 +176,8 @@ class FixedFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Eats, 0, East", "Eats, 1, Eats", "Far East, 0, Far East", "East Ltd, 1, East"})
+    @CsvSource({"Eats, 0, East", "Eats, 1, Eats", "Far East, 0, Far East", "East Ltd, 0, East", "East Ltd, 1, East Ltd"
+    })
     void asksAboutASimilarSender(String written, int answer, String stored) throws IOException {
         assertThat(Reading.answered(draft(TITLE + TABLE).contract(), TITLE.replace("East", written) + TABLE, answer)
                         .rows())

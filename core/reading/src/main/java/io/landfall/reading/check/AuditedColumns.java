@@ -4,8 +4,10 @@ import io.landfall.audit.AuditedTable;
 import io.landfall.audit.Field;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Table;
@@ -64,8 +66,9 @@ public final class AuditedColumns {
             int[] columnOfField,
             char delimiter) {
         List<Field> fields = IntStream.of(columnOfField)
-                .mapToObj(index ->
-                        index < 0 ? Field.UNREAD : field(contract.columns().get(index), amounts.indexOf(index), table))
+                .mapToObj(index -> index < 0
+                        ? Field.UNREAD
+                        : field(contract, contract.columns().get(index), amounts.indexOf(index), table))
                 .toList();
         return new AuditedTable.Columns(
                 fields,
@@ -74,12 +77,22 @@ public final class AuditedColumns {
                         && contract.overview().summaries().form().isEmpty());
     }
 
-    private static Field field(Column column, int amount, Optional<Table> table) {
+    private static Field field(DatasetContract contract, Column column, int amount, Optional<Table> table) {
         ColumnType type = column.type();
         return new Field(
                 column.source(),
                 type.isNumber() ? Field.Type.FIGURE : type.hasDate() ? Field.Type.DATE : Field.Type.TEXT,
                 amount,
-                factor(table, column));
+                factor(table, column),
+                renamedLines(contract, column));
+    }
+
+    private static List<String> renamedLines(DatasetContract contract, Column column) {
+        return contract.overview().summaries().form().stream()
+                .filter(form -> form.by().contains(column.name()))
+                .flatMap(any -> contract.get(ContractKeys.FORM_VERSIONS).all().stream())
+                .filter(line -> !line.names().isEmpty())
+                .map(FormVersions.Line::line)
+                .toList();
     }
 }

@@ -139,11 +139,13 @@ final class LineDifferences {
             changes.put(Way.RENAME, changes(fresh, pairs.oldByNew()));
         }
         // A line with a code of its own is probably official. Otherwise the other senders shall not be asked for it.
-        Way likely = pairs.areCertain()
-                ? Way.RENAME
-                : changes.containsKey(Way.OWN) && !fresh.stream().allMatch(this::hasCode) ? Way.OWN : Way.ADD;
+        boolean haveCodes = fresh.stream().allMatch(this::hasCode);
+        Way likely = pairs.areCertain() ? Way.RENAME : changes.containsKey(Way.OWN) && !haveCodes ? Way.OWN : Way.ADD;
+        // Without a code, nothing shows whether it is a missing line, and either guess may make that line's total
+        // wrong.
+        boolean mayBeMissingLine = !pairs.areCertain() && !haveCodes && !missing.isEmpty();
         Question asked = LineQuestions.withLineChanges(question, changes, likely);
-        return pairs.hasOtherUnit() ? asked.withoutRecommendation() : asked;
+        return pairs.hasOtherUnit() || mayBeMissingLine ? asked.withoutRecommendation() : asked;
     }
 
     private boolean hasCode(String line) {

@@ -64,9 +64,13 @@ public final class SimilarSenders {
         }
         String known = nearest.get();
 
-        // A slip is rarely a first letter or a whole word: Omsk and Tomsk, East and North East.
-        boolean isLikely = own(name, known).regionMatches(0, own(known, name), 0, 1)
-                || (!own(name, known).isEmpty() && !own(known, name).isEmpty() && own.areIn(NameStems.of(known)));
+        // A slip is rarely a first letter or a whole word: Omsk and Tomsk, East and North East. A word such as "branch"
+        // may come and go.
+        NameStems knownStems = NameStems.of(known);
+        boolean addsNoName = knownStems.areIn(own)
+                || (!own(name, known).isEmpty() && !own(known, name).isEmpty());
+        boolean isLikely =
+                own(name, known).regionMatches(0, own(known, name), 0, 1) || (addsNoName && own.areIn(knownStems));
         Question question =
                 TitleQuestions.similarSender(name, known, List.of(HeaderKey.of(name), HeaderKey.of(known)), isLikely);
         return terms.decisions().decide(question).equals(TitleQuestions.SAME) ? known : name;
