@@ -91,8 +91,7 @@ class ConsolidatedTest {
         assertThat(TestSheets.lines(report, 1)).contains("Stock of North for Q1 2026||EUR thousands", "Tea|30|40");
     }
 
-    @Test
-    void eachSectionHasItsOwnLinesOfAllVersions() throws IOException {
+    private void storeSections() throws IOException {
         history.apply(TestHistory.CONTRACT
                         .replace("booked, category: item", "booked, sums: [quantity, price]")
                         .replace(", {name: East}", "")
@@ -129,6 +128,37 @@ class ConsolidatedTest {
                 "'All', 12, NULL",
                 "'Rent', NULL, 20",
                 "'Fines', NULL, 7");
+    }
+
+    @Test
+    void aReportSaysThatAMarkReadsAnotherColumn() throws IOException {
+        storeSections();
+        upload(workbook("Memo\nRent|{{SUM([Quantity]; \"Rent\")}}"));
+
+        byte[] report = report("board");
+
+        assertThat(TestSheets.lines(report, 0)).containsExactly("Memo", "Rent|70");
+        assertThat(TestSheets.lines(report, 1)).anyMatch(note -> note.contains("stands at the same place"));
+    }
+
+    @Test
+    void aQuarterlyFormIsNotMissingInTheMonthsBetween() throws IOException {
+        history.apply(TestHistory.CONTRACT
+                        .replace("booked, category: item", "booked, sums: [quantity]")
+                        .replace(", {name: East}", "")
+                + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Tea], months: 3}}\n");
+        send(FileFormat.XLSX, "North", "2026-03", "'Tea', 1, 1");
+        send(FileFormat.XLSX, "South", "2026-03", "'Tea', 2, 2");
+        send(FileFormat.XLSX, "North", "2026-12", "'Tea', 4, 4");
+
+        assertThat(String.join(" ", TestSheets.lines(report("consolidated"), NOTES)))
+                .contains("No file for December 2026: South", "June 2026")
+                .doesNotContain("No file for April", "No file for November");
+    }
+
+    @Test
+    void eachSectionHasItsOwnLinesOfAllVersions() throws IOException {
+        storeSections();
 
         assertThat(TestSheets.lines(report("consolidated"), 0))
                 .containsExactly(

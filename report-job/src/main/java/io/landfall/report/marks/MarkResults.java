@@ -99,6 +99,11 @@ final class MarkResults {
         } else {
             queries.warnOfFiles();
         }
+        tables.stream()
+                .flatMap(table -> table.marks().stream())
+                .flatMap(mark -> mark.as(FormMark.Calculated.class))
+                .flatMap(calculated -> calculated.figure().notes().stream())
+                .forEach(queries::addExplanation);
         // The remarks are known only now, since each figure may add one.
         List<MarkTable> withRemarks = tables.stream()
                 .filter(table -> table.marks().stream().anyMatch(mark -> mark.is(MarkWord.REMARKS)))

@@ -59,6 +59,7 @@ public final class FormQueries implements Results {
     private final Map<String, ChartFile> addedCharts = new HashMap<>();
     private final Set<String> chartsWithoutTime = new HashSet<>();
     private final Set<Message> warnings = new LinkedHashSet<>();
+    private final List<Message> explanations = new ArrayList<>();
     private boolean warnsOfFiles;
 
     /** Present for a form with marks: the remarks that it shows itself. */
@@ -225,11 +226,17 @@ public final class FormQueries implements Results {
                         .allMatch(file -> warnings().stream().anyMatch(warning -> warning.contains(file.label())));
     }
 
+    /** Adds a remark that explains a figure, and puts none in doubt. */
+    public synchronized void addExplanation(Message remark) {
+        explanations.add(remark);
+    }
+
     /** The warnings, and then the remarks for which the form has read no table. */
     public synchronized List<String> unreadRemarks() {
         List<Message> unread = new ArrayList<>(warnings);
         unread.addAll(views.containsKey(ReportTables.OMITTED) ? List.of() : remarks());
         unreadRejects().ifPresent(unread::add);
+        unread.addAll(explanations);
         return unread.stream()
                 .distinct()
                 .map(remark -> remark.in(source.language()))

@@ -1,6 +1,7 @@
 package io.landfall.report.query.total;
 
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
@@ -226,6 +227,7 @@ final class SourceTables {
                         period -> !period.to().isBefore(first),
                         period -> rules.on(period.from().minusDays(1)))
                 .limit(MAX_PERIODS)
+                .filter(period -> endsForm(period, delivered.lastKey()))
                 .sorted(Comparator.comparing(Delivery::from))
                 .flatMap(period -> {
                     Set<String> present = delivered.getOrDefault(period.from(), Set.of());
@@ -244,6 +246,13 @@ final class SourceTables {
                                                     .with("senders", missing)
                                                     .with("period", name(period)));
                 });
+    }
+
+    /** A quarterly form is a delivery for every third month. */
+    private boolean endsForm(Delivery period, LocalDate delivered) {
+        int months = source.rules().form().map(FixedForm::months).orElse(1);
+        return rules.every() != ChronoUnit.MONTHS
+                || ChronoUnit.MONTHS.between(period.from(), delivered) % Math.max(1, months) == 0;
     }
 
     private Message name(Delivery period) {
