@@ -3,11 +3,13 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.totals.verdict.RunVerdict;
 import io.landfall.totals.verdict.Verdict;
@@ -17,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -102,6 +105,27 @@ class HomeTest {
         assertThat(home.substring(home.lastIndexOf("To decide")))
                 .containsSubsequence(
                         "costly.csv", "copy.csv", "broken.csv", "no file for January", "7 of 100", "1 of 100");
+    }
+
+    @Test
+    void manyUnusualFilesDoNotHideAQuestion() throws Exception {
+        new LinkedOffices(offices).asks("waits.csv", "North", Question.Kind.DECIMAL, "2", "Which sign?");
+        ScriptedFiles files = new ScriptedFiles(offices);
+        Check check = new Check(
+                Check.Kind.YEAR_TO_DATE,
+                Check.State.NOT_CHECKED,
+                Message.of("arithmetic.missing").with("month", YearMonth.of(2026, 1)));
+        for (int n = 0; n < 12; n++) {
+            files.stored(files.entry(n + ".csv", "North", 100)
+                    .checks(List.of(check))
+                    .codedNotes(new CheckList(List.of(check)).reasons())
+                    .build());
+        }
+
+        String home = words("/");
+        assertThat(home.substring(home.lastIndexOf("To decide")))
+                .containsSubsequence(
+                        "Which sign?", "it needs the form for January 2026", "All files that need attention (13)");
     }
 
     @Test

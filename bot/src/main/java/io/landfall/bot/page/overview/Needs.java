@@ -50,11 +50,15 @@ public record Needs(
         boolean hasBacklog,
         Optional<OverviewTable> table) {
 
-    /** A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the amount at stake, then by the rows. */
+    /**
+     * A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the amount at stake, then by the rows.
+     * A file that counts and only looks unusual follows those that do not count, whose rows may be unknown.
+     */
     public static final Comparator<FileView> BY_EFFECT = Comparator.comparing(
                     (FileView file) -> file.state() != ShownState.PROPOSED)
             .thenComparing(file -> file.state() == ShownState.PARTLY)
             .thenComparing(Needs::amountAtStake, Comparator.reverseOrder())
+            .thenComparing(file -> file.state() == ShownState.UNUSUAL)
             .thenComparing(Needs::rowsAtStake, Comparator.reverseOrder());
 
     /** One decision. Files share it if they wait for the same answer or proposal. */
