@@ -21,6 +21,7 @@
 @template.layout(texts = texts, person = person, title = form.title(), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "reports", isBelow = true)
   <h1><bdi>${form.title()}</bdi></h1>
+  <p id="checked" class="message" role="status" data-keep hidden></p>
   <p id="occasion">${isReport ? texts.get("forms.is-report") : texts.get("forms.is-added", ScheduleFields.describe(form.schedule(), texts))}
     <a class="senders" href="${home}/forms/${form.form()}">${texts.get("forms.when")}</a></p>
   <p class="actions">

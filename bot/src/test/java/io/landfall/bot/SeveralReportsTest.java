@@ -43,6 +43,7 @@ import org.openqa.selenium.By;
 class SeveralReportsTest {
     private static final String ON_CHANGE =
             "  - {property: landfall.report, value: {form: table-totals, onChange: true}}\n";
+    private static final String NOTE = "A mark reads another column";
     private static final Recipients CHIEF = new Recipients(false, List.of(), List.of("chief@example.org"));
 
     @TempDir
@@ -184,6 +185,13 @@ class SeveralReportsTest {
             browser.click("#builder button.main", "");
             Eventually.holds(() -> given.size() == 2);
             assertThat(occasionOf(given.get(1))).contains(Occasion.CLOSING);
+
+            // The stand-in has saved no upload, so its answer shows on the pages of the form that exists.
+            Eventually.holds(() -> browser.driver()
+                    .findElements(By.cssSelector("button:disabled"))
+                    .isEmpty());
+            browser.driver().get(offices.address(Offices.PAGE + "/forms/memo/pages"));
+            assertThat(browser.driver().findElement(By.id("checked")).getText()).contains(NOTE);
         }
     }
 
@@ -192,7 +200,7 @@ class SeveralReportsTest {
         offices.lone.publishWith(offices.lone.bot.publishEvents(event -> {
             if (event.data() instanceof Command command) {
                 given.add(command);
-                offices.lone.answer(event, any -> "", EventData.Outcome.DONE);
+                offices.lone.answer(event, any -> NOTE, EventData.Outcome.DONE);
             }
         })::publishWaiting);
     }

@@ -16,6 +16,21 @@ document.addEventListener("change", async ({ target }) => {
   }
 });
 
+// An upload leads to the form's pages. What its check found goes along, since a notice would leave with this page.
+const CHECKED = "checked-form";
+document.addEventListener("done", ({ target }) => {
+  if (target.dataset.form && target.dataset.then) {
+    sessionStorage.setItem(CHECKED, notice.textContent);
+  }
+});
+
+const checked = document.getElementById("checked");
+if (checked) {
+  checked.textContent = sessionStorage.getItem(CHECKED);
+  checked.hidden = !checked.textContent;
+  sessionStorage.removeItem(CHECKED);
+}
+
 // A click copies a mark as plain text, so that it takes the font of the form. navigator.clipboard needs HTTPS.
 document.addEventListener("click", ({ target }) => {
   if (target.matches(".form-marks button")) {
