@@ -302,6 +302,18 @@ class OneTotalTest {
     }
 
     @Test
+    void theSettingsSayWhichColumnHasTheSection() throws Exception {
+        String section =
+                "      - {name: part, logicalType: string, customProperties: [{property: landfall.fromSection, value: true}]}\n";
+        offices = new Offices(
+                folder, CONTRACT.formatted("").replace("customProperties:\n", section + "customProperties:\n"));
+        offices.look();
+
+        assertThat(offices.ask("GET", Offices.PAGE + "/settings", "").body())
+                .contains("the name of the section in the form");
+    }
+
+    @Test
     void addsAFormLineByLine() throws Exception {
         forms();
 

@@ -52,6 +52,8 @@ public final class RuleWords {
             rules.add(texts.get("must.group"));
         } else if (contract.reading().fromTitle().containsKey(column.name())) {
             rules.add(texts.get("overview.from-title"));
+        } else if (contract.get(ContractKeys.FROM_SECTION).getOrDefault(column.name(), false)) {
+            rules.add(texts.get("must.section"));
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }
