@@ -104,22 +104,6 @@ class FormChecksTest {
     }
 
     @Test
-    void aSendersFirstFormPassesOnceTheNextOneGoesOnFromIt() throws Exception {
-        start("ask");
-        forms.process(put("North", 2, 200, 210, 300), put("South", 2, 70, 80, 900));
-        forms.order("close", "period", "2026-02");
-        forms.process(put("North", 3, 250, 260, 550), put("South", 3, 75, 85, 150));
-
-        assertThat(checked("North/b.csv")).isEqualTo("green HOLDS HOLDS");
-        assertThat(checked("North/c.csv")).isEqualTo("green HOLDS HOLDS");
-        assertThat(checked("South/b.csv")).startsWith("amber HOLDS NOT_CHECKED it needs the form for");
-        assertThat(checked("South/c.csv")).startsWith("amber HOLDS FAILS").contains("has 150", "give 975");
-
-        forms.order("withdraw", "fileId", "North/c.csv", "reason", "a test");
-        assertThat(checked("North/b.csv")).startsWith("amber HOLDS NOT_CHECKED");
-    }
-
-    @Test
     void theYearToDateFollowsAnEarlierFormThatIsLateCorrectedAndWithdrawn() throws Exception {
         start("ask");
         forms.process(put("North", 2, 200, 210, 300));

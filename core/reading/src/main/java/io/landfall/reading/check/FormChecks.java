@@ -82,18 +82,17 @@ public final class FormChecks {
                 return List.of(new Check(Kind.YEAR_TO_DATE, State.NOT_CHECKED, Message.of("arithmetic.undated")));
             }
             YearMonth month = form.month().get();
-            int needed = periodsBefore(month, formula, step);
+            int needed = Math.floorMod(month.getMonthValue() - formula.firstMonth(), 12) / step;
             List<FormCells> earlier = LongStream.rangeClosed(1, needed)
                     .mapToObj(back -> byMonth.getOrDefault(Optional.of(month.minusMonths(back * step)), List.of()))
                     .takeWhile(forms -> forms.size() == 1)
                     .map(forms -> forms.get(0))
                     .toList();
             if (needed > 0 && earlier.isEmpty()) {
-                Message missing = Message.of("arithmetic.missing").with("month", month.minusMonths(step));
-                checks.add(
-                        isFirstAndContinued(form, formula, step, byMonth)
-                                ? new Check(Kind.YEAR_TO_DATE, State.HOLDS)
-                                : new Check(Kind.YEAR_TO_DATE, State.NOT_CHECKED, missing));
+                checks.add(new Check(
+                        Kind.YEAR_TO_DATE,
+                        State.NOT_CHECKED,
+                        Message.of("arithmetic.missing").with("month", month.minusMonths(step))));
             } else {
                 results.addAll(
                         new FormArithmetic(formulas, form).yearToDate(formula, earlier, earlier.size() == needed));
@@ -108,26 +107,6 @@ public final class FormChecks {
                         ? new Check(Kind.YEAR_TO_DATE, State.NOT_CHECKED, Message.of("arithmetic.wrong-input"))
                         : judge(Kind.YEAR_TO_DATE, form, results));
         return checks;
-    }
-
-    /** The period before a sender's first form may never come. The next one confirms it, if its year to date goes on from there. */
-    private boolean isFirstAndContinued(
-            FormCells form, FormFormula formula, int step, Map<Optional<YearMonth>, List<FormCells>> byMonth) {
-        YearMonth month = form.month().orElseThrow();
-        YearMonth following = month.plusMonths(step);
-        List<FormCells> next = byMonth.getOrDefault(Optional.of(following), List.of());
-        if (next.size() != 1
-                || periodsBefore(following, formula, step) == 0
-                || byMonth.keySet().stream().flatMap(Optional::stream).anyMatch(month::isAfter)) {
-            return false;
-        }
-        List<Result> results = new FormArithmetic(formulas, next.get(0)).yearToDate(formula, List.of(form), false);
-        return !results.isEmpty() && differing(results).isEmpty();
-    }
-
-    /** How many periods of the formula's year precede that of a month. */
-    private static int periodsBefore(YearMonth month, FormFormula formula, int step) {
-        return Math.floorMod(month.getMonthValue() - formula.firstMonth(), 12) / step;
     }
 
     private Check judge(Kind kind, FormCells form, List<Result> results) {

@@ -97,7 +97,7 @@ public final class CheckedForms {
         List<LedgerEntry> checked = new ArrayList<>();
         for (LedgerEntry entry : entries) {
             Version version = arriving.get(entry.file().key());
-            checked.add(version == null ? entry : with(entry, checks(entry, comparedWith(version, bySender, state))));
+            checked.add(version == null ? entry : with(entry, checks(entry, earlier(version, bySender, state))));
         }
         return checked;
     }
@@ -125,12 +125,12 @@ public final class CheckedForms {
         List<Version> outdated = new ArrayList<>();
         for (Version version : state.counting()) {
             String key = version.stored().file().key();
-            Set<Other> compared = comparedWith(version, bySender, state);
+            Set<Other> earlier = earlier(version, bySender, state);
             try {
-                if (!compared.equals(verified.get(key)) && isOutdated(version, compared, units, state)) {
+                if (!earlier.equals(verified.get(key)) && isOutdated(version, earlier, units, state)) {
                     outdated.add(version);
                 } else {
-                    verified.put(key, compared);
+                    verified.put(key, earlier);
                 }
             } catch (BlockMissingException | FileNotFoundException | InvalidContractException e) {
                 // Damage to one form must not stop other files, nor its own withdrawal.
@@ -141,7 +141,7 @@ public final class CheckedForms {
     }
 
     private boolean isOutdated(
-            Version version, Set<Other> compared, Map<UnitRef, List<LedgerEntry>> units, DatasetState state)
+            Version version, Set<Other> earlier, Map<UnitRef, List<LedgerEntry>> units, DatasetState state)
             throws IOException {
         FileRef file = version.stored().file();
         UnitRef unit = new UnitRef(file.dataset(), version.stored().unit());
@@ -154,19 +154,11 @@ public final class CheckedForms {
         if (entry.isEmpty()) {
             return false;
         }
-        List<Check> now = checks(entry.get(), compared);
+        List<Check> now = checks(entry.get(), earlier);
         // What was checked stays so when the periods before it expire.
-        boolean hasEarlier = isForm
-                ? state.counting().stream()
-                        .anyMatch(other -> other.sender().equals(version.sender()) && precedes(other, version))
-                : !compared.isEmpty();
-        boolean hasFailedYear = isForm
-                && stated(entry.get()).stream()
-                        .anyMatch(
-                                check -> check.kind() == Check.Kind.YEAR_TO_DATE && check.state() == Check.State.FAILS);
-        boolean hasOutlived = !hasEarlier
+        boolean hasOutlived = earlier.isEmpty()
                 && !state.expired().isEmpty()
-                && (hasFailedYear || now.stream().anyMatch(check -> check.state() == Check.State.NOT_CHECKED));
+                && now.stream().anyMatch(check -> check.state() == Check.State.NOT_CHECKED);
         return !now.equals(stated(entry.get())) && !hasOutlived && !rows.isDamaged(version);
     }
 
@@ -176,8 +168,8 @@ public final class CheckedForms {
                 .toList();
     }
 
-    /** The files of a version's sender that precede it. The first form is compared with those that follow. */
-    private Set<Other> comparedWith(Version version, Map<String, List<Version>> bySender, DatasetState state) {
+    /** The files of a version's sender that begin before it, within a year. */
+    private Set<Other> earlier(Version version, Map<String, List<Version>> bySender, DatasetState state) {
         if (!yearToDate.isEmpty()) {
             return YearToDateFiles.comparedWith(version, bySender.getOrDefault(version.sender(), List.of())).stream()
                     .map(other -> new Other(other.stored(), state.ended(other.id())))
@@ -186,38 +178,27 @@ public final class CheckedForms {
         if (formulas.all().stream().noneMatch(formula -> formula.over() == FormFormula.Over.PERIODS)) {
             return Set.of();
         }
-        List<Version> all = bySender.getOrDefault(version.sender(), List.of());
-        List<Version> before =
-                all.stream().filter(other -> precedes(other, version)).toList();
-        List<Version> near = before.isEmpty()
-                ? all.stream().filter(other -> precedes(version, other)).toList()
-                : before;
-        return near.stream()
+        return version.facts().span().stream()
+                .flatMap(own -> bySender.getOrDefault(version.sender(), List.of()).stream()
+                        .filter(other -> other.facts()
+                                .span()
+                                .filter(span -> span.first().isBefore(own.first())
+                                        && span.last().isAfter(own.first().minusYears(1)))
+                                .isPresent()))
                 .map(other -> new Other(other.stored(), state.ended(other.id())))
                 .collect(Collectors.toSet());
     }
 
-    /** Whether one file begins before another, within a year. */
-    private static boolean precedes(Version one, Version other) {
-        return one.facts()
-                .span()
-                .flatMap(span -> other.facts()
-                        .span()
-                        .filter(later -> span.first().isBefore(later.first())
-                                && span.last().isAfter(later.first().minusYears(1))))
-                .isPresent();
-    }
-
     /** A file that an earlier release has stored has no checks at all, and stays as it is. */
-    private List<Check> checks(LedgerEntry entry, Set<Other> compared) throws IOException {
+    private List<Check> checks(LedgerEntry entry, Set<Other> earlier) throws IOException {
         if (!applies || entry.checks().isEmpty()) {
             return List.of();
         }
         if (!isForm) {
-            return checksOfItems(Version.Stored.of(entry), compared);
+            return checksOfItems(Version.Stored.of(entry), earlier);
         }
         List<FormCells> others = new ArrayList<>();
-        for (Other other : compared) {
+        for (Other other : earlier) {
             others.addAll(rows.forms(other.stored(), RowSet.ALL.minus(other.ended()), formulas));
         }
         return new FormChecks(
@@ -227,9 +208,9 @@ public final class CheckedForms {
                 .of(rows.forms(Version.Stored.of(entry), RowSet.ALL, formulas), others);
     }
 
-    private List<Check> checksOfItems(Version.Stored own, Set<Other> compared) throws IOException {
+    private List<Check> checksOfItems(Version.Stored own, Set<Other> earlier) throws IOException {
         if (own.rows()
-                        + compared.stream()
+                        + earlier.stream()
                                 .mapToLong(other -> other.stored().rows())
                                 .sum()
                 > MAX_ITEMS) {
@@ -239,7 +220,7 @@ public final class CheckedForms {
         List<Check> checks = new ArrayList<>();
         for (Measure measure : yearToDate) {
             List<YearToDateItems.Item> others = new ArrayList<>();
-            for (Other other : compared) {
+            for (Other other : earlier) {
                 others.addAll(rows.items(other.stored(), RowSet.ALL.minus(other.ended()), measure));
             }
             checks.add(YearToDateItems.check(
