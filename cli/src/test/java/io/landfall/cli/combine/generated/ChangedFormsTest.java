@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Changes generated forms as senders do, and compares each total of {@code combine} with the true one. The system properties
@@ -23,10 +25,16 @@ class ChangedFormsTest {
         assertGoals(1, FormChange.values().length);
     }
 
-    /** Without codes, a line gets a label that has nothing in common with its old one. */
-    @Test
-    void doesNotRecommendToSplitARenamedLine() throws IOException {
-        assertGoals(1_012, 1);
+    @ParameterizedTest
+    @ValueSource(
+            longs = {
+                1_012, // without codes, a line gets a label that has nothing in common with its old one
+                1_071, // an inserted line moves the codes of most others
+                2_011, // it is the first line
+                2_041 // the same in the first section
+            })
+    void takesRareChangesRight(long seed) throws IOException {
+        assertGoals(seed, 1);
     }
 
     @Test

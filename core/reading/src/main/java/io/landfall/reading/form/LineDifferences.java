@@ -83,7 +83,9 @@ final class LineDifferences {
                 .filter(line -> Collections.frequency(keys, FixedForm.key(line)) > 1)
                 .distinct()
                 .toList();
-        this.isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > due.size();
+        long renumbered = LinePairs.renumbered(added, missing);
+        this.isOtherForm =
+                2 * (added.size() - renumbered) > filled.size() && 2 * (missing.size() - renumbered) > due.size();
         Map<String, String> spelled = new LinkedHashMap<>();
         Stream.concat(form.lines().stream(), added.stream())
                 .forEach(line -> spelled.putIfAbsent(FixedForm.key(line), line));

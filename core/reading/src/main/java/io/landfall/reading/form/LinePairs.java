@@ -43,6 +43,16 @@ final class LinePairs {
         return CODE.matcher(text).matches();
     }
 
+    /** How many of the new lines differ from a missing one only by their code. */
+    static long renumbered(List<String> added, List<String> missing) {
+        Set<String> labels = missing.stream().map(line -> parts(line, false)).collect(Collectors.toSet());
+        return added.stream()
+                .map(line -> parts(line, false))
+                .filter(label -> !label.isEmpty() && labels.contains(label))
+                .distinct()
+                .count();
+    }
+
     /** Pairs lines that share a sign with each other alone. An empty sign is none. */
     private void pair(Function<String, String> ofAdded, Function<String, String> ofMissing) {
         Map<String, List<String>> olds = missing.stream().collect(Collectors.groupingBy(ofMissing));
