@@ -375,6 +375,15 @@ public final class DraftForm {
         });
     }
 
+    /** A report «на 1 марта» has balances or the year to date. */
+    private static boolean isAsOfFirstDay(Title title) {
+        return TitleRoles.period(title).stream()
+                .filter(guess -> guess.place().after().matches("(?iu)(.* )?на"))
+                .flatMap(guess -> title.find(guess.place(), true).stream())
+                .anyMatch(text -> text.matches("\\W?0?1\\D.*")
+                        && FormPeriods.months(text).stream().allMatch(months -> months == 0));
+    }
+
     /** Balances and running totals are not added over time. */
     private void addTotals(List<Column> figures, List<Sample> samples) {
         DatasetContract contract = editor.contract();
@@ -382,9 +391,10 @@ public final class DraftForm {
         List<Summary> summaries =
                 FormSummaries.ofColumns(figures.stream().map(Column::source).toList(), samples);
         if (summaries.stream().allMatch(Summary.SUM::equals)
-                && titles.stream()
-                        .flatMap(title -> title.cells().stream())
-                        .anyMatch(cell -> Vocabulary.occursIn(Meaning.RUNNING, cell.text()))) {
+                && (titles.stream().allMatch(DraftForm::isAsOfFirstDay)
+                        || titles.stream()
+                                .flatMap(title -> title.cells().stream())
+                                .anyMatch(cell -> Vocabulary.occursIn(Meaning.RUNNING, cell.text())))) {
             summaries = Collections.nCopies(names.size(), Summary.LAST);
         }
         Map<String, Object> overview = new LinkedHashMap<>();

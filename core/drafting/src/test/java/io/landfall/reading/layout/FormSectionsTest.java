@@ -11,9 +11,11 @@ import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.total.Measure.Summary;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Check;
 import io.landfall.drafting.draft.ContractDraft;
+import io.landfall.reading.form.FormSummaries;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +140,62 @@ class FormSectionsTest {
         assertThat(TotalRules.of(contract).total().map(contract::titleOf)).contains("Оплачено, руб.");
         assertThat(TotalRules.of(contract).form().orElseThrow().headline().toString())
                 .contains("Итого, 23");
+    }
+
+    @Test
+    void aTelephoneAndADateBelowTheSignatureAreNoLine() throws IOException {
+        WrittenBook book = stacked()
+                .row("Должностное лицо", "", "Экономист", "Орлова")
+                .row("", "", "", 84950001122L, "почта", 12, "июня", 2025);
+
+        assertThat(greenRows(draft(book), book)).isEqualTo(ROWS);
+    }
+
+    @Test
+    void columnsMayBeNumberedWithAWord() throws IOException {
+        WrittenBook book = staff(start(), STAFF)
+                .row(FUEL)
+                .row("Вид", "Код строки", "Ед. изм.", "Всего", "Потери")
+                .row("А", "Б", "Гр1", "Гр2", "Гр3")
+                .row("Бензин", "01", "т", 417, 35)
+                .row("Дрова", "02", "куб. м", 58, 19);
+
+        assertThat(greenRows(draft(book), book)).isEqualTo(ROWS);
+    }
+
+    @Test
+    void keepsSingleValuesThatHaveANumberInBrackets() throws IOException {
+        WrittenBook book = stacked()
+                .row("(2001) Число боксов", 14, "единиц")
+                .sheet("Ещё")
+                .row("(3001)", "", "Код по ОКЕИ: единица")
+                .row("Число моек", "", "", 6);
+
+        assertThat(greenRows(draft(book), book))
+                .hasSize(7)
+                .anyMatch(row -> row.startsWith("(2001) Число боксов|") && row.contains("|14|Волга"))
+                .anyMatch(row -> row.startsWith("Число моек|") && row.contains("|6|Волга"));
+    }
+
+    @Test
+    void figuresAsOfTheFirstDayAreNotAddedOverMonths() throws IOException {
+        WrittenBook head = new WrittenBook()
+                .sheet("Форма")
+                .row("Сведения о гараже")
+                .row("на 1 июня 2025 г.")
+                .row("Филиал:", "Волга")
+                .row();
+
+        assertThat(draft(fuel(staff(head, STAFF), FUEL)).overview().sums()).isEmpty();
+        assertThat(draft(stacked()).overview().sums()).hasSize(4);
+    }
+
+    @Test
+    void aHeadcountAndItsPartAreNotAddedOverMonths() {
+        assertThat(FormSummaries.ofColumns(
+                        List.of("Численность учеников", "из них девочек", "Проведено уроков", "из них открытых"),
+                        List.of()))
+                .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
     }
 
     @Test

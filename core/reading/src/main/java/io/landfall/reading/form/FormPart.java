@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * One table on a sheet of a form, or some single values below one.
  *
- * @param first the line at which its share of the sheet begins; the parts of a sheet leave no line out
+ * @param first the line at which its share of the sheet begins; the parts of a sheet leave out only signatures and captions
  * @param last the line at which it ends
  * @param above the rows from its first line to its header
  * @param header its rows; none for single values

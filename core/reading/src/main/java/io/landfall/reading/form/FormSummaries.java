@@ -42,7 +42,17 @@ public final class FormSummaries {
 
     /** A summary for each column of figures. */
     public static List<Summary> ofColumns(List<String> headers, List<Sample> samples) {
-        return new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn);
+        List<Summary> summaries = new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn);
+        Summary whole = Summary.SUM;
+        for (int at = 0; at < headers.size(); at++) {
+            // A part of a headcount is a headcount.
+            if (!Vocabulary.starts(Meaning.PART, headers.get(at))) {
+                whole = summaries.get(at);
+            } else if (summaries.get(at) == Summary.SUM && !moves(headers.get(at))) {
+                summaries.set(at, whole);
+            }
+        }
+        return summaries;
     }
 
     public static List<String> having(Summary wanted, List<String> names, List<Summary> summaries) {
@@ -75,7 +85,9 @@ public final class FormSummaries {
         if (isAveraged(header) && !Vocabulary.occursIn(Meaning.RUNNING, header)) {
             return Summary.AVERAGED;
         }
-        return Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header) ? Summary.LAST : Summary.SUM;
+        boolean isLevel =
+                Vocabulary.occursIn(Meaning.STANDING, header) && !moves(header) && !FormHeadline.isMoney(header);
+        return isLevel || Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header) ? Summary.LAST : Summary.SUM;
     }
 
     /** Whether words name a ratio or a price. "Average headcount" is none, and neither is the pay "by tariff". */

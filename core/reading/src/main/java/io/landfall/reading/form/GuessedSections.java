@@ -56,7 +56,7 @@ public final class GuessedSections {
     /** In their order, with the single values last; none unless the workbook is evidently a form with several. */
     public static List<Section> of(FormBook book) {
         Set<Sheet> evident = book.parts().stream()
-                .filter(part -> part.isEvident() && !part.hasSingleValues())
+                .filter(part -> part.isEvident() && (!part.hasSingleValues() || part.first() == 1))
                 .map(FormPart::sheet)
                 .collect(Collectors.toSet());
         List<Section> sections = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.UnitRows;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -15,6 +16,9 @@ final class PartRows {
     private static final Pattern LETTER = Pattern.compile("[АБВГДABC]");
     private static final Pattern ORDINAL = Pattern.compile("(?s)(\\d{1,2}(\\.\\d{1,2})?|[IVX]{1,5})[.)]\\s+\\p{L}.*");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
+    private static final Pattern TABLE_NUMBER = Pattern.compile("(?s)\\(\\d{4}\\)(\\s.*)?");
+    private static final Pattern COLUMN_WORD = Pattern.compile("(?iu)^гр\\.? ?(?=\\d)");
+    private static final List<String> FIRST_NUMBERS = List.of("1", "2", "3");
 
     private PartRows() {}
 
@@ -34,6 +38,8 @@ final class PartRows {
     static boolean isLine(Row row) {
         List<String> numbers = fields(row, CellKind.NUMBER).mapToObj(row::text).toList();
         return !numbers.isEmpty()
+                && !(hasTableNumber(row) && numbers.equals(row.texts().subList(0, 1)))
+                && !isNumbering(row)
                 && label(row) >= 0
                 && !(namesLines(row)
                         && numbers.stream().allMatch(text -> text.matches("(19|20)\\d\\d"))
@@ -43,11 +49,15 @@ final class PartRows {
     /** Whether it numbers the columns. A table that goes on with further columns goes on with their numbers. */
     static boolean isNumbering(Row row) {
         List<String> cells = row.texts();
-        List<String> numbers =
-                cells.stream().dropWhile(LETTER.asMatchPredicate()).toList();
+        // A note in the margin may stand beside it.
+        boolean hasNote = Collections.indexOfSubList(cells, FIRST_NUMBERS) == 0 && label(row) >= 0;
+        List<String> numbers = cells.subList(0, cells.size() - (hasNote ? 1 : 0)).stream()
+                .dropWhile(LETTER.asMatchPredicate())
+                .map(text -> COLUMN_WORD.matcher(text).replaceFirst(""))
+                .toList();
         return UnitRows.isNumbering(row)
                 || (!numbers.isEmpty()
-                        && numbers.size() < cells.size()
+                        && !numbers.equals(cells)
                         && numbers.stream().allMatch(text -> text.matches("\\d{1,3}"))
                         && IntStream.range(1, numbers.size())
                                 .allMatch(at -> Integer.parseInt(numbers.get(at))
@@ -83,8 +93,18 @@ final class PartRows {
         return !Vocabulary.wordsOf(text).isEmpty() && Vocabulary.starts(Meaning.SECTION, text);
     }
 
+    /** Whether it begins like "(1001)". Medical forms number their tables and single values so. */
+    static boolean hasTableNumber(Row row) {
+        return TABLE_NUMBER.matcher(row.texts().get(0)).matches();
+    }
+
     static boolean isMemo(Row row) {
-        return Vocabulary.starts(Meaning.MEMO, row.texts().get(0));
+        return beginsWithWords(row)
+                && Vocabulary.starts(Meaning.MEMO, row.texts().get(0));
+    }
+
+    private static boolean beginsWithWords(Row row) {
+        return !Vocabulary.wordsOf(row.texts().get(0)).isEmpty();
     }
 
     /** Whether its label is only a word such as "Total", which names no value of its own. */
@@ -99,6 +119,7 @@ final class PartRows {
     static boolean isSignature(Row row) {
         String first = row.texts().get(0);
         return !namesLines(row)
+                && beginsWithWords(row)
                 && (Vocabulary.starts(Meaning.FOOTNOTE, first) || Vocabulary.starts(Meaning.SIGNED, first));
     }
 

@@ -44,6 +44,9 @@ final class SheetParts {
     private List<FormPart> split() {
         for (int at = 0; at < rows.size(); at++) {
             Row row = rows.get(at);
+            if (addsNumberedValue(at)) {
+                continue;
+            }
             boolean isNumbered = at > 0 && PartRows.isNumbering(rows.get(at - 1)) && PartRows.label(row) >= 0;
             if ((!isNumbered && !PartRows.isLine(row)) || beginsTable(at)) {
                 continue;
@@ -55,10 +58,43 @@ final class SheetParts {
         close(rows.size());
         List<FormPart> all = new ArrayList<>();
         for (int at = 0; at < parts.size(); at++) {
-            all.add(parts.get(at)
-                    .endingAt(at + 1 < parts.size() ? parts.get(at + 1).first() - 1 : sheet.lastLine()));
+            int last = at + 1 < parts.size() ? parts.get(at + 1).first() - 1 : sheet.lastLine();
+            all.add(parts.get(at).endingAt(beforeFooter(parts.get(at), last)));
         }
         return all;
+    }
+
+    /** The last line of a part. Signatures or a further caption are cut off if they have numbers that would be read as a row. */
+    private int beforeFooter(FormPart part, int last) {
+        long lastOfBody = part.body().get(part.body().size() - 1).line();
+        List<Row> footer = rows.stream()
+                .filter(row -> row.line() > lastOfBody && row.line() <= last)
+                .dropWhile(row -> !PartRows.isSignature(row) && !PartRows.hasTableNumber(row))
+                .toList();
+        boolean isLikeRow = footer.stream()
+                .anyMatch(row -> row.filled() > 1
+                        && (PartRows.hasTableNumber(row) || (row.isBlank(part.label()) && PartRows.isLine(row))));
+        return isLikeRow ? (int) footer.get(0).line() - 1 : last;
+    }
+
+    /** A figure with a number such as "(1001)" before its label or above it is a single value, also on a sheet without a table. */
+    private boolean addsNumberedValue(int at) {
+        Row row = rows.get(at);
+        boolean isBelowNumber = at > end && PartRows.hasTableNumber(rows.get(at - 1));
+        if (!(isBelowNumber || PartRows.hasTableNumber(row))
+                || !PartRows.isLine(row)
+                || PartRows.namesLines(row)
+                || !PartRows.isSingleValue(row)
+                || PartRows.fields(row, CellKind.NUMBER).count() > 1) {
+            return false;
+        }
+        if (!isOpen || top < bottom || isBelowNumber || beginsSingleValues(at)) {
+            int from = isBelowNumber ? at - 1 : at;
+            close(from);
+            open(isOpen ? from : 0, at, at, at);
+        }
+        end = at + 1;
+        return true;
     }
 
     /** A telephone number or a date among the signatures is no figure. A line may begin like a signature, such as "Director". */
@@ -67,7 +103,8 @@ final class SheetParts {
                 && rows.subList(end, at + 1).stream().anyMatch(PartRows::isSignature)
                 && !PartRows.isMemo(rows.get(at))
                 && (top == bottom || !hasCode(rows.get(at)))
-                && PartRows.fields(rows.get(at), CellKind.NUMBER).count() <= 2;
+                && (PartRows.fields(rows.get(at), CellKind.NUMBER).count() <= 2
+                        || rows.get(at).isBlank(part(end).label()));
     }
 
     private void addLine(int at) {
