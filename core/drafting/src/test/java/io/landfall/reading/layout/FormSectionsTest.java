@@ -152,6 +152,20 @@ class FormSectionsTest {
     }
 
     @Test
+    void aLineWithARangeAsItsLabelIsNoHeader() throws IOException {
+        WrittenBook book = staff(start(), STAFF)
+                .row("Раздел 2. Возраст")
+                .row("Возраст", "№ строки", "Мужчин", "Женщин")
+                .row("А", "Б", 3, 4)
+                .row("18-39", "11", 14, 3)
+                .row("40-59", "12", 8, 2)
+                .row("60 и старше", "13", 2, 1)
+                .row("Итого", "14", 24, 6);
+
+        assertThat(greenRows(draft(book), book)).hasSize(7);
+    }
+
+    @Test
     void columnsMayBeNumberedWithAWord() throws IOException {
         WrittenBook book = staff(start(), STAFF)
                 .row(FUEL)

@@ -67,6 +67,7 @@ final class PartRows {
     /** Whether it has words above the figures of a line. */
     static boolean isHeaderOf(Row row, Row line) {
         return !isSignature(row)
+                && (beginsWithWords(row) || namesLines(row))
                 && IntStream.range(label(line) + 1, row.size())
                         .anyMatch(field -> CellKind.amongFigures(row, field) != CellKind.EMPTY
                                 && CellKind.amongFigures(line, field) != CellKind.TEXT);
