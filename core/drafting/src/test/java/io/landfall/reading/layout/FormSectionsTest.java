@@ -210,6 +210,11 @@ class FormSectionsTest {
                         List.of("Численность учеников", "из них девочек", "Проведено уроков", "из них открытых"),
                         List.of()))
                 .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
+
+        List<String> counts = List.of("Всего сотрудников", "Number of beds", "Число работников, принятых за месяц");
+        assertThat(FormSummaries.ofColumns(counts, List.of()))
+                .isEqualTo(FormSummaries.ofLines(counts, List.of()))
+                .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM);
     }
 
     @Test

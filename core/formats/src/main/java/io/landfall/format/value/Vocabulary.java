@@ -99,6 +99,7 @@ public final class Vocabulary {
         AVERAGED,
         TARIFF_PAY,
         HELD,
+        EXISTING,
         MOVED,
         INITIAL,
         OPENING,

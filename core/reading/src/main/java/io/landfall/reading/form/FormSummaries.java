@@ -73,7 +73,7 @@ public final class FormSummaries {
         if (Vocabulary.occursIn(Meaning.INITIAL, line)) {
             return Summary.FIRST;
         }
-        return isLevel || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
+        return isLevel || isCount(line) || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
                 ? Summary.LAST
                 : Summary.SUM;
     }
@@ -87,7 +87,14 @@ public final class FormSummaries {
         }
         boolean isLevel =
                 Vocabulary.occursIn(Meaning.STANDING, header) && !moves(header) && !FormHeadline.isMoney(header);
-        return isLevel || Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header) ? Summary.LAST : Summary.SUM;
+        return isLevel || isCount(header) || Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header)
+                ? Summary.LAST
+                : Summary.SUM;
+    }
+
+    /** Whether it counts what exists, such as staff or beds, and not what has come or gone. */
+    private static boolean isCount(String name) {
+        return Vocabulary.occursIn(Meaning.EXISTING, name) && !moves(name) && !FormHeadline.isMoney(name);
     }
 
     /** Whether words name a ratio or a price. "Average headcount" is none, and neither is the pay "by tariff". */
