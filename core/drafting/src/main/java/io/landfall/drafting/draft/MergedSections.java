@@ -9,7 +9,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
@@ -112,6 +114,7 @@ final class MergedSections {
                 .createArrayNode()
                 .addAll(sections.stream().map(this::declared).toList());
         sections.forEach(section -> spellOutLines(section, lines));
+        sections.forEach(this::keepRulesToItself);
         addColumns(editor);
         for (Section section : sections.subList(1, sections.size())) {
             for (String key : JOINED) {
@@ -136,6 +139,30 @@ final class MergedSections {
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
         }
         return new String(editor.document(), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The rule of a line holds in all sections. If another section adds the same total over time, as it does wages beside a headcount,
+     * the section's columns take the rule instead.
+     */
+    private void keepRulesToItself(Section section) {
+        ContractEditor editor = section.editor();
+        List<String> disputed = FormFormulas.of(section.contract()).all().stream()
+                .filter(FormFormula::isSum)
+                .map(FormFormula::target)
+                .filter(section.form()::takesLast)
+                .filter(line -> sections.stream()
+                        .map(Section::form)
+                        .anyMatch(other -> other.lines().contains(line) && !other.takesLast(line)))
+                .toList();
+        if (!disputed.isEmpty()
+                && editor.property(editor.root(), FixedForm.PROPERTY) instanceof ObjectNode form
+                && editor.property(editor.root(), "landfall.overview") instanceof ObjectNode overview) {
+            form.withArrayProperty("last").removeIf(line -> disputed.contains(line.asText()));
+            overview.withArrayProperty("last").addAll(overview.withArrayProperty("sums"));
+            overview.putArray("sums");
+            overview.remove("total");
+        }
     }
 
     /** The first section whose total is money gives the total and the headline of the form. */

@@ -43,8 +43,9 @@ public final class FoundSections {
      * What a section is, beside its table.
      *
      * @param roles what each of its naming fields is, in their order
+     * @param headings the texts of the form's title and those above its own header, without the caption of another section
      */
-    public record Head(String name, List<Role> roles, boolean hasSingleValues) {}
+    public record Head(String name, List<Role> roles, boolean hasSingleValues, List<String> headings) {}
 
     /** The columns that name a line. */
     public enum Role {
@@ -73,7 +74,8 @@ public final class FoundSections {
             String name = name(section.first(), form, found.size() + 1, language);
             Head head = head(
                     names.add(name) ? name : name + " (" + (found.size() + 1) + ")",
-                    section.forms().get(0));
+                    section.forms().get(0),
+                    form);
             List<FoundTable.Opened> tables = new ArrayList<>();
             for (List<FormPart> pages : section.forms()) {
                 tables.add(table(format, head, pages, form, found.isEmpty(), language));
@@ -115,13 +117,21 @@ public final class FoundSections {
                 : UntrustedText.line(name, MAX_NAME_LENGTH);
     }
 
-    private static Head head(String name, List<FormPart> pages) {
+    private static Head head(String name, List<FormPart> pages, FormBook form) {
         List<Role> roles = new ArrayList<>(List.of(Role.LABEL));
         if (pages.stream().anyMatch(page -> page.code().isPresent())) {
             roles.add(Role.CODE);
         }
         pages.get(0).unit().ifPresent(any -> roles.add(Role.UNIT));
-        return new Head(name, roles, pages.get(0).hasSingleValues());
+        return new Head(name, roles, pages.get(0).hasSingleValues(), headings(pages.get(0), form));
+    }
+
+    private static List<String> headings(FormPart part, FormBook form) {
+        Stream<Row> title = GuessedSections.title(form, part).stream()
+                .takeWhile(row -> form.parts().stream().noneMatch(each -> each.beginsCaption(row)));
+        return Stream.concat(title, part.above().stream())
+                .flatMap(row -> row.texts().stream())
+                .toList();
     }
 
     /** Each section has its own unit, so only the first has the lines of the form's title among its own. */

@@ -122,8 +122,9 @@ public final class DraftForm {
         List<Column> figures = figures(by).stream()
                 .filter(column -> !ratios.contains(column.name()))
                 .toList();
+        List<String> headers = Stream.concat(figures.stream().map(Column::source), plain.reading().titleUnit().stream()).toList();
         List<Summary> summaries =
-                new ArrayList<>(FormSummaries.ofLines(lines, samples(forms, Over.LINES, lines, names(figures))));
+                new ArrayList<>(FormSummaries.ofLines(lines, headers, samples(forms, Over.LINES, lines, names(figures))));
         List<String> amounts = new ArrayList<>(lines);
         amounts.removeAll(FormSummaries.having(Summary.NONE, lines, summaries));
         formulas.ratios(Over.LINES, amounts).forEach(line -> summaries.set(lines.indexOf(line), Summary.NONE));
@@ -384,6 +385,16 @@ public final class DraftForm {
                         && FormPeriods.months(text).stream().allMatch(months -> months == 0));
     }
 
+    /** The texts above the table that say what its figures are. */
+    private Stream<String> headings() {
+        return files.get(0)
+                .sample()
+                .section()
+                .map(section -> section.headings().stream())
+                .orElseGet(() ->
+                        titles.stream().flatMap(title -> title.cells().stream()).map(Title.Cell::text));
+    }
+
     /** Balances and running totals are not added over time. */
     private void addTotals(List<Column> figures, List<Sample> samples) {
         DatasetContract contract = editor.contract();
@@ -392,9 +403,7 @@ public final class DraftForm {
                 FormSummaries.ofColumns(figures.stream().map(Column::source).toList(), samples);
         if (summaries.stream().allMatch(Summary.SUM::equals)
                 && (titles.stream().allMatch(DraftForm::isAsOfFirstDay)
-                        || titles.stream()
-                                .flatMap(title -> title.cells().stream())
-                                .anyMatch(cell -> Vocabulary.occursIn(Meaning.RUNNING, cell.text())))) {
+                        || headings().anyMatch(text -> Vocabulary.occursIn(Meaning.RUNNING, text)))) {
             summaries = Collections.nCopies(names.size(), Summary.LAST);
         }
         Map<String, Object> overview = new LinkedHashMap<>();

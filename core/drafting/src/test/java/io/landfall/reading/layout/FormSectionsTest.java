@@ -3,6 +3,8 @@ package io.landfall.reading.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
@@ -10,18 +12,29 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.columns.LineChanges;
+import io.landfall.contract.internal.columns.LineChanges.Way;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.total.Measure.Summary;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Question;
 import io.landfall.drafting.draft.ContractDraft;
+import io.landfall.drafting.trial.ContractTrial;
 import io.landfall.reading.form.FormSummaries;
+import io.landfall.reading.form.VersionEdits;
+import io.landfall.reading.layout.WrittenBook.Formula;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FormSectionsTest {
     private static final String STAFF = "Раздел 1. Штат";
@@ -81,7 +94,11 @@ class FormSectionsTest {
     }
 
     private static List<String> failures(Reading reading) {
-        return reading.trial().checks().checks().stream()
+        return failures(reading.trial());
+    }
+
+    private static List<String> failures(ContractTrial trial) {
+        return trial.checks().checks().stream()
                 .filter(check -> check.state() == Check.State.FAILS)
                 .map(check -> check.detail().english())
                 .toList();
@@ -213,8 +230,98 @@ class FormSectionsTest {
 
         List<String> counts = List.of("Всего сотрудников", "Number of beds", "Число работников, принятых за месяц");
         assertThat(FormSummaries.ofColumns(counts, List.of()))
-                .isEqualTo(FormSummaries.ofLines(counts, List.of()))
+                .isEqualTo(FormSummaries.ofLines(counts, List.of(), List.of()))
                 .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM);
+    }
+
+    private static List<Summary> rules(DatasetContract contract, String line) {
+        TotalRules rules = TotalRules.of(contract);
+        return contract.columns().stream()
+                .filter(column -> column.type().isNumber())
+                .map(column -> rules.overTime(rules.measure(column.name()), line))
+                .toList();
+    }
+
+    @Test
+    void aCaptionSaysOnlyOfItsOwnSectionThatItIsNotAddedOverMonths() throws IOException {
+        assertThat(rules(draft(fuel(staff(start(), STAFF + " на конец месяца"), FUEL)), ""))
+                .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
+        assertThat(rules(draft(fuel(staff(start(), STAFF), FUEL + " с начала года")), ""))
+                .containsExactly(Summary.SUM, Summary.SUM, Summary.LAST, Summary.LAST);
+        assertThat(rules(draft(fuel(staff(start().row("нарастающим итогом").row(), STAFF), FUEL)), ""))
+                .containsExactly(Summary.LAST, Summary.LAST, Summary.LAST, Summary.LAST);
+    }
+
+    /** The parts of the total begin in row {@code top}. */
+    private static WrittenBook employees(WrittenBook book, int top, String caption, String first, String second) {
+        return book.row(caption)
+                .row("Показатель", "Код строки", first, second)
+                .row("Всего работников", "01", new Formula("SUM(C%d:C%d)".formatted(top, top + 2), 37), new Formula("SUM(D%d:D%d)".formatted(top, top + 2), 9817))
+                .row("водители", "02", 21, 6050)
+                .row("механики", "03", 9, 3050)
+                .row("сторожа", "04", 7, 717)
+                .row();
+    }
+
+    @Test
+    void theWagesOfAllStaffAreAddedOverMonths() throws IOException {
+        String line = "Всего работников, 01";
+        WrittenBook table = employees(start(), 8, STAFF, "Средняя численность", "Начислено, руб.");
+        WrittenBook sections = employees(
+                employees(start(), 8, STAFF, "Мужчин", "Женщин"), 15, "Раздел 2. Оплата, руб.", "Оклады", "Премии");
+
+        assertThat(rules(draft(table), line)).containsExactly(Summary.AVERAGED, Summary.SUM);
+        assertThat(rules(draft(sections), line))
+                .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
+    }
+
+    private static WrittenBook costs(WrittenBook book, List<String> labels, boolean hasNewLine) {
+        book.row("Раздел 2. Затраты")
+                .row("Статья", "№ строки", "План", "Факт")
+                .row("Всего", "01", hasNewLine ? 1187 : 1130, hasNewLine ? 1016 : 975)
+                .row(labels.get(0), "02", 713, 644)
+                .row(labels.get(1), "03", 417, 331);
+        return hasNewLine ? book.row("сторожа", "04", 57, 41) : book;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"водители, механики", "связь, аренда"})
+    void aNewLineLeavesTheTotalOfAnotherSectionChecked(String first, String second) throws IOException {
+        List<String> labels = List.of(first, second);
+        ContractDraft draft = Reading.draft(Reading.file(
+                "Гараж Волга май 2025.xlsx",
+                costs(staff(start(), STAFF), labels, false).xlsx()));
+        ContractEditor editor = new ContractEditor(Reading.utf8(draft.yaml()));
+        WrittenBook form = costs(staff(start(), STAFF), labels, true);
+        ((ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY))
+                .putArray("formulas")
+                .addAll(Stream.of(labels, List.of("водители", "механики"))
+                        .distinct()
+                        .map(parts -> TextNode.valueOf("[01] = SUM([%s, 02], [%s, 03])".formatted(parts.toArray())))
+                        .toList());
+        Question question = Reading.question(editor.contract(), form.xlsx());
+        VersionEdits.apply(editor, LineChanges.in(question, Way.ADD).orElseThrow(), Optional.empty());
+        WrittenBook typedOver = start().row(STAFF)
+                .row("Категория", "№ строки", "Всего", "Новых")
+                .row("Всего", "01", 130, 12)
+                .row("водители", "02", 21, 4)
+                .row("механики", "03", 9, 8)
+                .row();
+
+        assertThat(failures(Reading.of(editor.contract(), form).trial().among(List.of()))).isEmpty();
+        assertThat(failures(Reading.of(editor.contract(), costs(typedOver, labels, true)).trial().among(List.of())))
+                .singleElement()
+                .asString()
+                .contains("has 130, but its parts give 30");
+    }
+
+    @Test
+    void aCopyOfASectionIsRepeatedAndNotNew() throws IOException {
+        Question question = Reading.question(
+                draft(stacked()), staff(stacked().sheet("Копия"), STAFF).xlsx());
+
+        assertThat(question.text().english()).contains("'водители, 02'", "more than once");
+        assertThat(question.recommended()).isEmpty();
     }
 
     @Test

@@ -92,7 +92,7 @@ public final class FormLines {
 
     /** The edit that declares a form. The words of a line say whether it is a level or a ratio. */
     public static Edit declaring(List<String> by, List<String> lines) {
-        return declaring(by, lines, FormSummaries.ofLines(lines, List.of()));
+        return declaring(by, lines, FormSummaries.ofLines(lines, List.of(), List.of()));
     }
 
     public static Edit declaring(List<String> by, List<String> lines, List<Measure.Summary> summaries) {

@@ -42,6 +42,12 @@ public record FormPart(
         return header.isEmpty();
     }
 
+    /** Whether its caption begins in a row. */
+    public boolean beginsCaption(Row row) {
+        String text = HeaderKey.tidy(row.texts().get(0));
+        return PartRows.isCaption(text) && caption.startsWith(text);
+    }
+
     /** The part of the sheet that a layout names. */
     public Sheet view() throws IOException {
         return sheet.part(first, last);

@@ -36,8 +36,18 @@ public final class FormSummaries {
         this.samples = samples.stream().limit(MAX_SAMPLES).toList();
     }
 
-    public static List<Summary> ofLines(List<String> lines, List<Sample> samples) {
-        return new FormSummaries(lines, samples).corrected(FormSummaries::ofLine);
+    /**
+     * A summary for each line. Where the {@code headers} say what is measured, such as wages or hirings, the line "Total staff" says
+     * only whose they are.
+     */
+    public static List<Summary> ofLines(List<String> lines, List<String> headers, List<Sample> samples) {
+        boolean namesGroups = headers.stream()
+                .anyMatch(header -> FormHeadline.isMoney(header)
+                        || moves(header)
+                        || isCount(header)
+                        || isAveraged(header)
+                        || Vocabulary.occursIn(Meaning.STANDING, header));
+        return new FormSummaries(lines, samples).corrected(line -> ofLine(line, namesGroups));
     }
 
     /** A summary for each column of figures. */
@@ -62,7 +72,7 @@ public final class FormSummaries {
                 .toList();
     }
 
-    private static Summary ofLine(String line) {
+    private static Summary ofLine(String line, boolean namesGroups) {
         boolean isLevel = Vocabulary.occursIn(Meaning.STANDING, line);
         if (line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}") || (namesRatio(line) && !isLevel)) {
             return Summary.NONE;
@@ -73,7 +83,9 @@ public final class FormSummaries {
         if (Vocabulary.occursIn(Meaning.INITIAL, line)) {
             return Summary.FIRST;
         }
-        return isLevel || isCount(line) || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
+        boolean isGroup = namesGroups
+                && (Vocabulary.starts(Meaning.SURE_TOTAL, line) || Vocabulary.starts(Meaning.TOTAL, line));
+        return isLevel || (isCount(line) && !isGroup) || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
                 ? Summary.LAST
                 : Summary.SUM;
     }

@@ -13,6 +13,7 @@ import io.landfall.format.value.WrittenNumber;
 import io.landfall.reading.check.FormArithmetic;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,10 @@ final class IncludingTotals {
                         FormulaText.names(text).stream().map(FixedForm::key).allMatch(lines::containsKey))
                 .map(text -> FormFormula.parse(text, lines, FormFormulas.numbers(contract)))
                 .filter(total -> total.over() == FormFormula.Over.LINES && !total.isRatio())
+                // Sections may have totals of one name. The formula with most lines of this table comes last, and counts.
+                .sorted(Comparator.comparingLong(total -> total.inputs().values().stream()
+                        .filter(rows::containsKey)
+                        .count()))
                 .forEach(total -> Optional.ofNullable(rows.get(total.target()))
                         .ifPresent(row -> signs.put(
                                 total.target(),

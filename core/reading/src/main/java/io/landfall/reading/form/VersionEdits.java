@@ -59,7 +59,7 @@ public final class VersionEdits {
             }
             edits.limit(edits.entry(added.line()), isNew, changes.month(), senders);
         }
-        edits.extendFormulas(changes.added());
+        edits.extendFormulas(changes.added(), changes.column());
         editor.setProperty(editor.root(), FormVersions.PROPERTY, edits.versions);
     }
 
@@ -123,15 +123,17 @@ public final class VersionEdits {
                 .forEach(rule -> addOnce(form.withArrayProperty(rule.getKey()), added.line()));
     }
 
-    private void extendFormulas(List<Added> lines) {
-        List<FormFormula> formulas = FormFormulas.of(before).all();
+    /** Another section may have a total of the same name, so the column says which formulas are meant. */
+    private void extendFormulas(List<Added> lines, String column) {
+        FormFormulas ofForm = FormFormulas.of(before);
+        List<FormFormula> formulas = ofForm.all();
         for (int at = 0; at < formulas.size(); at++) {
             FormFormula formula = formulas.get(at);
             String text = withClearNames(formula, lines);
             for (Added added : lines) {
                 boolean isPlus = added.plus().contains(formula.target());
                 if ((isPlus || added.minus().contains(formula.target()))
-                        && formula.over() == FormFormula.Over.LINES
+                        && ofForm.holdsIn(formula, column)
                         && !formula.isRatio()
                         && !formula.inputs().containsValue(added.line())) {
                     text = withTerm(text, FormulaText.bracketed(added.line()), isPlus);

@@ -19,6 +19,7 @@ import io.landfall.reading.form.FormBook;
 import io.landfall.reading.form.FormPart;
 import io.landfall.reading.header.ColumnNames;
 import io.landfall.reading.header.TitleParameters;
+import io.landfall.reading.question.LineQuestions;
 import io.landfall.reading.question.TableQuestions;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.title.Title;
@@ -26,10 +27,13 @@ import io.landfall.reading.title.TitleColumns;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the tables of a workbook whose contract has {@code landfall.formSections}: one for each {@link FormPart} that is a section. */
 final class SectionFinder {
@@ -40,7 +44,15 @@ final class SectionFinder {
     private final SectionChoice choice;
     private final Map<String, String> parameters;
 
-    private record Found(FormPart part, FormSection section, Map<String, String> titles) {}
+    private record Found(FormPart part, FormSection section, Map<String, String> titles, Set<String> keys) {
+        Found(FormPart part, FormSection section, Map<String, String> titles) {
+            this(part, section, titles, part.lines().stream().map(FixedForm::key).collect(Collectors.toSet()));
+        }
+
+        boolean has(String line) {
+            return keys.contains(FixedForm.key(line));
+        }
+    }
 
     /** Adds what the title lines say to {@code parameters}. */
     SectionFinder(Terms terms, Map<String, String> parameters) {
@@ -72,6 +84,7 @@ final class SectionFinder {
         List<Table> tables = new ArrayList<>();
         for (List<Found> one : filled.values()) {
             askAboutMissing(one);
+            askAboutRepeated(one);
             for (Found found : one) {
                 tables.addAll(decisions.onSheet(
                         form.titles().size() > 1 ? found.part().sheet().name() : "",
@@ -166,20 +179,33 @@ final class SectionFinder {
         }
     }
 
+    /** A copy of a sheet looks like a further page of its section, and would double its figures. */
+    private void askAboutRepeated(List<Found> form) throws UnreadableFileException {
+        Set<List<String>> seen = new HashSet<>();
+        List<String> twice = form.stream()
+                .flatMap(page -> page.section().lines().stream()
+                        .filter(line -> page.has(line)
+                                && !seen.add(List.of(page.section().name(), line))))
+                .distinct()
+                .toList();
+        if (!twice.isEmpty()) {
+            decisions.confirms(LineQuestions.formLines(
+                    twice, List.of(Message.of("lines.twice").with("lines", Decisions.listed(twice))), true));
+        }
+    }
+
     private static Message names(List<FormSection> sections) {
         return Decisions.listed(sections.stream().map(FormSection::name).toList());
     }
 
-    /** Of a section with several tables, a line is due in the first that has it, or else in the last. */
+    /** Of a section with several tables, a line is due in those that have it, or else in the last. */
     private static List<String> dueLines(Found found, List<Found> form) {
         List<Found> pages = form.stream()
                 .filter(other -> other.section().equals(found.section()))
                 .toList();
-        Map<String, Found> places = new HashMap<>();
-        pages.forEach(page -> page.part().lines().forEach(line -> places.putIfAbsent(FixedForm.key(line), page)));
+        boolean isLast = pages.get(pages.size() - 1).equals(found);
         return found.section().lines().stream()
-                .filter(line -> places.getOrDefault(FixedForm.key(line), pages.get(pages.size() - 1))
-                        .equals(found))
+                .filter(line -> found.has(line) || (isLast && pages.stream().noneMatch(page -> page.has(line))))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.summary.FormFormula.Cell;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.internal.summary.FormVersions;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class FormFormulas {
     private final Set<String> unsummed;
     private final Set<Cell> ratios;
     private final FormSections sections;
+    private final FormVersions versions;
 
     /** The sections of each declared line; none in a form that is one table. */
     private final Map<String, List<FormSection>> sectionsOfLine = new HashMap<>();
@@ -57,6 +59,7 @@ public final class FormFormulas {
                 .map(formula -> FormFormula.cell(formula.target()))
                 .collect(Collectors.toSet());
         this.sections = contract.get(ContractKeys.FORM_SECTIONS);
+        this.versions = contract.get(ContractKeys.FORM_VERSIONS);
         for (FormSection section : sections.all()) {
             section.lines()
                     .forEach(line -> sectionsOfLine
@@ -163,9 +166,25 @@ public final class FormFormulas {
     private List<FormFormula> formulasFor(Over over, String target, Cell cell) {
         return all.stream()
                 .filter(formula -> formula.over() == over && formula.target().equals(target))
-                .filter(formula -> has(cell.line(), cell.column())
-                        && formula.reads(cell).stream().allMatch(input -> has(input.line(), input.column())))
+                .filter(formula -> has(cell.line(), cell.column()) && fits(formula, cell))
                 .toList();
+    }
+
+    /** Sections with equal lines share a formula. A line that only one of them got later is 0 in the others. */
+    private boolean fits(FormFormula formula, Cell cell) {
+        List<Cell> foreign = formula.reads(cell).stream()
+                .filter(input -> !has(input.line(), input.column()))
+                .toList();
+        return foreign.isEmpty()
+                || (formula.over() == Over.LINES
+                        && foreign.size() < formula.reads(cell).size()
+                        && foreign.stream().noneMatch(input -> versions.isDue(input.line(), Optional.empty())));
+    }
+
+    /** Whether a formula over lines holds in the section of a column. */
+    public boolean holdsIn(FormFormula formula, String column) {
+        return formulasFor(Over.LINES, formula.target(), new Cell(formula.target(), column))
+                .contains(formula);
     }
 
     /** The formulas that apply to a cell: those that name it, and then those of its line or column. */
