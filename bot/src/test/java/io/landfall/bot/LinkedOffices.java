@@ -119,6 +119,10 @@ final class LinkedOffices {
                                 new Question.Choice(Question.REFUSE, Message.of("question.refuse"))))));
     }
 
+    FileRef asks(String name, String sender, Question question) {
+        return failed(name, sender, Question.REASON, question.text(), Optional.of(question));
+    }
+
     static FileRef next(FileRef file) {
         return new FileRef(file.dataset(), file.fileId(), file.generation() + 1, file.name());
     }

@@ -146,6 +146,27 @@ class FormVersionsTest {
     }
 
     @Test
+    void oneAnswerDropsALineForAllSendersAndItsTotalStaysChecked() throws Exception {
+        send("North", "March", "Costs;1;130/Wages, net;2;100/Fuel;3;30");
+        forms.order("close", "period", "2026-03");
+        send("North", "April", "Costs;1;200/Wages, net;2;200");
+        send("South", "April", "Costs;1;700/Wages, net;2;700");
+        assertThat(waiting()).hasSize(2);
+        assertThat(question().recommended().orElseThrow().value()).isEqualTo("keep");
+
+        answer(question(), "drop");
+        send("North", "May", "Costs;1;310/Wages, net;2;310");
+        send("South", "May", "Costs;1;990/Wages, net;2;900");
+
+        assertThat(waiting()).isEmpty();
+        assertThat(forms.history().state().counting())
+                .hasSize(5)
+                .filteredOn(version -> version.stored().unusual())
+                .map(version -> version.name())
+                .containsExactly("South-May.csv");
+    }
+
+    @Test
     void renamedAndRenumberedLinesAreStoredUnderTheirOldNames() throws Exception {
         send("North", "March", "Costs;1;150/Pay;2;100/Rent;3;20/Fuel;4;30");
         assertThat(question().recommended().orElseThrow().label().english())

@@ -122,6 +122,37 @@ class SenderSpellingsTest {
     }
 
     @Test
+    void aSenderWithoutClosedRowsIsMergedWhileAPeriodIsClosed() throws Exception {
+        forms.order("close", "period", "2026-03");
+        send("p4.csv", PSKOV, "April 2026", 300_000, 0);
+        send("w4.csv", "Западное отделение", "April 2026", 300_000, 30);
+        forms.answer("nearly the same figures", "replace");
+        send("w5.csv", "Западное отделение", "May 2026", 500_000, 0);
+        send("p5.csv", PSKOV, "May 2026", 500_000, 40);
+
+        assertThat(counting())
+                .containsExactly("p.csv " + PSKOV, "p5.csv " + PSKOV, "v.csv " + VOLOGDA, "w4.csv " + PSKOV);
+        assertThat(forms.history().state().held()).isEmpty();
+    }
+
+    @Test
+    void twoNamesThatAClosedPeriodKeepsApartAskUntilBothMayCount() throws Exception {
+        send("n3.csv", "Северное отделение", "March 2026", 700_000, 0);
+        forms.order("close", "period", "2026-03");
+        send("w3.csv", "Западное отделение", "March 2026", 700_000, 30);
+        forms.answer("nearly the same figures", "replace");
+        send("w5.csv", "Западное отделение", "May 2026", 500_000, 0);
+        send("n5.csv", "Северное отделение", "May 2026", 600_000, 0);
+        assertThat(counting()).filteredOn(form -> form.contains("5.csv")).hasSize(1);
+
+        forms.answer("are not merged", "add");
+        send("w6.csv", "Западное отделение", "June 2026", 800_000, 0);
+        send("n6.csv", "Северное отделение", "June 2026", 900_000, 0);
+
+        assertThat(counting()).filteredOn(form -> form.matches("[nw][56].*")).hasSize(4);
+    }
+
+    @Test
     void twoSendersWithEqualFiguresCanBothCount() throws Exception {
         send("w.csv", "Западное отделение", "March 2026", 100_000, 0);
         forms.answer("add");

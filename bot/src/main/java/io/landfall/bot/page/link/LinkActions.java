@@ -12,6 +12,7 @@ import io.landfall.bot.state.file.SenderFiles.OwnFile;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.internal.columns.LineChanges;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.time.Clock;
@@ -80,11 +81,15 @@ public final class LinkActions implements WebFeature {
                 .filter(any -> LinkView.hasCorrections(own.view()));
     }
 
-    /** For this file only, and never from now on. */
+    /** For this file only, and never from now on. Only the owner changes the lines of a form. */
     private static Optional<Request> answer(Visit visit, OwnFile own) {
         return own.question()
                 .flatMap(asked -> Optional.ofNullable(visit.context().formParam("choice"))
-                        .flatMap(name -> asked.request(name, false)));
+                        .flatMap(name -> asked.request(name, false))
+                        .filter(request -> !LineChanges.hasId(asked.question().id())
+                                || request.find(Argument.CHOICE)
+                                        .flatMap(LineChanges.Way::of)
+                                        .isEmpty()));
     }
 
     private Handler change(BiFunction<Visit, OwnFile, Optional<Request>> command) {

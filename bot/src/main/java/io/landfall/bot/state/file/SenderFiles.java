@@ -108,7 +108,7 @@ public final class SenderFiles {
     private boolean isForSender(Transaction transaction, Question question) {
         return switch (question.kind()) {
             case CHARSET, HEADER, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, LIST, UNSEEN_ROWS, SHEET -> true;
-            case SECOND_TABLE -> !LineChanges.areOfferedBy(question);
+            case SECOND_TABLE -> !LineChanges.areAddedBy(question);
             case COLUMN, UNIT, PERCENT, UNUSUAL, FOREIGN_ROWS -> false;
             case SAME_ROWS -> state(transaction, question.scope()).isPresent();
             case REPLACES ->

@@ -122,9 +122,10 @@ public final class DraftForm {
         List<Column> figures = figures(by).stream()
                 .filter(column -> !ratios.contains(column.name()))
                 .toList();
-        List<String> headers = Stream.concat(figures.stream().map(Column::source), plain.reading().titleUnit().stream()).toList();
-        List<Summary> summaries =
-                new ArrayList<>(FormSummaries.ofLines(lines, headers, samples(forms, Over.LINES, lines, names(figures))));
+        List<String> headers = Stream.concat(figures.stream().map(Column::source), plain.reading().titleUnit().stream())
+                .toList();
+        List<Summary> summaries = new ArrayList<>(
+                FormSummaries.ofLines(lines, headers, samples(forms, Over.LINES, lines, names(figures))));
         List<String> amounts = new ArrayList<>(lines);
         amounts.removeAll(FormSummaries.having(Summary.NONE, lines, summaries));
         formulas.ratios(Over.LINES, amounts).forEach(line -> summaries.set(lines.indexOf(line), Summary.NONE));

@@ -196,8 +196,14 @@ final class AddedSections {
                         oldForm.line(name).isEmpty() || newForm.line(name).isPresent());
     }
 
+    /** What a formula gives. Several sections may have a total of that name. */
     private String target(String formula) {
         String name = FormulaText.names(formula).get(0);
-        return newForm.line(name).orElse(name) + (formula.contains("YTD(") ? " YTD" : "");
+        List<String> terms = FormulaText.names(formula);
+        List<String> sections = newForm.line(terms.get(terms.size() - 1)).stream()
+                .flatMap(line -> draft.contract().get(ContractKeys.FORM_SECTIONS).ofLine(line).stream())
+                .map(FormSection::name)
+                .toList();
+        return newForm.line(name).orElse(name) + sections + (formula.contains("YTD(") ? " YTD" : "");
     }
 }

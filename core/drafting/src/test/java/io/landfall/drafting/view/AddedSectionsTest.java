@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.sheet.Pointing;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.drafting.draft.ContractDraft;
@@ -12,6 +13,7 @@ import io.landfall.reading.layout.WrittenBook;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AddedSectionsTest {
@@ -59,6 +61,24 @@ class AddedSectionsTest {
                 .singleElement()
                 .asString()
                 .startsWith("[All staff, 01] = ");
+    }
+
+    @Test
+    void aFurtherSectionWithATotalOfTheSameNameGetsItsFormula() throws IOException {
+        ContractDraft old = Reading.draft(Reading.file("east.xlsx", staff().xlsx()));
+        byte[] both = staff().sheet("2")
+                .row("Section 2. Leave")
+                .row("Kind", "Line code", "Days", "Cases")
+                .row("All staff", "01", new WrittenBook.Formula("C4+C5", 475), 54)
+                .row("Sick", "11", 417, 35)
+                .row("Unpaid", "12", 58, 19)
+                .xlsx();
+
+        Marked added = Marked.dataset(old.yaml(), both, Marked.at(Pointing.Kind.SECTIONS));
+
+        assertThat(FormFormulas.of(added.contract()).all())
+                .map(formula -> Set.copyOf(formula.inputs().values()))
+                .containsExactly(Set.of("Drivers, 02", "Fitters, 03"), Set.of("Sick, 11", "Unpaid, 12"));
     }
 
     private static List<String> failures(DatasetContract contract, byte[] file) throws IOException {

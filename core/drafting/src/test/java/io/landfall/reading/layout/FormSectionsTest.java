@@ -256,7 +256,11 @@ class FormSectionsTest {
     private static WrittenBook employees(WrittenBook book, int top, String caption, String first, String second) {
         return book.row(caption)
                 .row("Показатель", "Код строки", first, second)
-                .row("Всего работников", "01", new Formula("SUM(C%d:C%d)".formatted(top, top + 2), 37), new Formula("SUM(D%d:D%d)".formatted(top, top + 2), 9817))
+                .row(
+                        "Всего работников",
+                        "01",
+                        new Formula("SUM(C%d:C%d)".formatted(top, top + 2), 37),
+                        new Formula("SUM(D%d:D%d)".formatted(top, top + 2), 9817))
                 .row("водители", "02", 21, 6050)
                 .row("механики", "03", 9, 3050)
                 .row("сторожа", "04", 7, 717)
@@ -271,8 +275,7 @@ class FormSectionsTest {
                 employees(start(), 8, STAFF, "Мужчин", "Женщин"), 15, "Раздел 2. Оплата, руб.", "Оклады", "Премии");
 
         assertThat(rules(draft(table), line)).containsExactly(Summary.AVERAGED, Summary.SUM);
-        assertThat(rules(draft(sections), line))
-                .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
+        assertThat(rules(draft(sections), line)).containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
     }
 
     private static WrittenBook costs(WrittenBook book, List<String> labels, boolean hasNewLine) {
@@ -308,8 +311,11 @@ class FormSectionsTest {
                 .row("механики", "03", 9, 8)
                 .row();
 
-        assertThat(failures(Reading.of(editor.contract(), form).trial().among(List.of()))).isEmpty();
-        assertThat(failures(Reading.of(editor.contract(), costs(typedOver, labels, true)).trial().among(List.of())))
+        assertThat(failures(Reading.of(editor.contract(), form).trial().among(List.of())))
+                .isEmpty();
+        assertThat(failures(Reading.of(editor.contract(), costs(typedOver, labels, true))
+                        .trial()
+                        .among(List.of())))
                 .singleElement()
                 .asString()
                 .contains("has 130, but its parts give 30");

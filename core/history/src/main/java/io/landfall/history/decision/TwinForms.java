@@ -1,5 +1,6 @@
 package io.landfall.history.decision;
 
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtKind;
@@ -11,13 +12,17 @@ import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds two forms of one period with nearly the same figures, of which one has a new sender in its title: that may be another name. */
+/**
+ * Finds two forms of one period that may be of one sender under two names. Either they have nearly the same figures and one name is
+ * new, or a form of one name has replaced one of the other, and a closed period has prevented the merge.
+ */
 final class TwinForms {
     /** Equal figures with fewer significant digits in all may be chance. */
     private static final int MIN_DIGITS = 20;
@@ -40,18 +45,42 @@ final class TwinForms {
         Map<String, Long> forms =
                 counting.stream().collect(Collectors.groupingBy(Version::sender, Collectors.counting()));
         Predicate<Version> hasNewSender = one -> forms.getOrDefault(one.sender(), 0L) == 1;
+        Set<String> unmerged = unmerged(pending, version.sender());
         List<Finding> found = new ArrayList<>();
         for (Version other : counting) {
-            if (RelationRules.areOfTwoSenders(version, other)
-                    && (hasNewSender.test(version) || hasNewSender.test(other))
-                    && version.mayShareTime(other)
-                    && isRelevant.test(other)
-                    && Links.between(version, other).isEmpty()
+            if (!RelationRules.areOfTwoSenders(version, other)
+                    || !version.mayShareTime(other)
+                    || !isRelevant.test(other)
+                    || Links.between(version, other).isPresent()) {
+                continue;
+            }
+            if (unmerged.contains(other.sender())) {
+                found.add(finding(Message.of("doubt.unmerged"), version, other));
+            } else if ((hasNewSender.test(version) || hasNewSender.test(other))
                     && areTwins(figures(version), figures(other))) {
-                found.add(finding(version, other));
+                found.add(finding(Message.of("doubt.twin"), version, other));
             }
         }
         return found;
+    }
+
+    /** The senders with whom one has exchanged a form, unless a person has let forms of both count. */
+    private static Set<String> unmerged(Pending pending, String sender) {
+        Set<String> others = new HashSet<>();
+        for (Version old : pending.all(version -> version.status() == Decision.Status.REPLACED)) {
+            pending.find(old.decision().successor())
+                    .filter(next -> RelationRules.areOfTwoSenders(old, next)
+                            && !next.path().equals(old.path()))
+                    .map(next -> List.of(old.sender(), next.sender()))
+                    .filter(pair -> pair.contains(sender))
+                    .ifPresent(others::addAll);
+        }
+        if (!others.isEmpty()) {
+            List<Version> own = pending.all(version -> version.sender().equals(sender));
+            pending.all(other -> own.stream().anyMatch(version -> Links.is(Doubt.Answer.ADD, version, other)))
+                    .forEach(other -> others.remove(other.sender()));
+        }
+        return others;
     }
 
     private Set<FormFigure> figures(Version version) throws IOException {
@@ -74,10 +103,9 @@ final class TwinForms {
         return 3 * shared.size() >= 2 * Math.max(one.size(), other.size()) && digits >= MIN_DIGITS;
     }
 
-    private Finding finding(Version version, Version other) {
+    private Finding finding(Message why, Version version, Version other) {
         Senders senders = rules.contract().senders();
-        Message text = Message.of("doubt.twin")
-                .with("file", other.name())
+        Message text = why.with("file", other.name())
                 .with("sender", senders.nameOf(version.sender()))
                 .with("other", senders.nameOf(other.sender()));
         return new Finding(

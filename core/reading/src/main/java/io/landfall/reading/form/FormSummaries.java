@@ -83,9 +83,12 @@ public final class FormSummaries {
         if (Vocabulary.occursIn(Meaning.INITIAL, line)) {
             return Summary.FIRST;
         }
-        boolean isGroup = namesGroups
-                && (Vocabulary.starts(Meaning.SURE_TOTAL, line) || Vocabulary.starts(Meaning.TOTAL, line));
-        return isLevel || (isCount(line) && !isGroup) || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
+        boolean isGroup =
+                namesGroups && (Vocabulary.starts(Meaning.SURE_TOTAL, line) || Vocabulary.starts(Meaning.TOTAL, line));
+        return isLevel
+                        || (isCount(line) && !isGroup)
+                        || closes(line)
+                        || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
                 ? Summary.LAST
                 : Summary.SUM;
     }

@@ -53,7 +53,8 @@ final class IncludingTotals {
                         FormulaText.names(text).stream().map(FixedForm::key).allMatch(lines::containsKey))
                 .map(text -> FormFormula.parse(text, lines, FormFormulas.numbers(contract)))
                 .filter(total -> total.over() == FormFormula.Over.LINES && !total.isRatio())
-                // Sections may have totals of one name. The formula with most lines of this table comes last, and counts.
+                // Sections may have totals of one name. The formula with most lines of this table comes last, and
+                // counts.
                 .sorted(Comparator.comparingLong(total -> total.inputs().values().stream()
                         .filter(rows::containsKey)
                         .count()))

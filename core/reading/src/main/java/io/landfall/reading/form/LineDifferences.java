@@ -119,6 +119,10 @@ final class LineDifferences {
                 .map(lines -> FixedForm.key(lines.toString()))
                 .toList();
         Question question = LineQuestions.formLines(differing, differences, isOtherForm);
+        if (added.isEmpty() && twice.isEmpty()) {
+            return Optional.of(
+                    LineQuestions.withDropping(question, new LineChanges("", "", "", List.of(), List.of(), missing)));
+        }
         boolean mayChange =
                 !added.isEmpty() && !isOtherForm && form.lines().size() + added.size() <= UnitTotals.MAX_UNITS;
         return Optional.of(mayChange ? withChanges(question) : question);
@@ -189,6 +193,7 @@ final class LineDifferences {
                         .toList(),
                 oldByNew.entrySet().stream()
                         .map(pair -> new Renamed(pair.getKey(), pair.getValue()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 }

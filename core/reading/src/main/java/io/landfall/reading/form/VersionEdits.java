@@ -43,7 +43,7 @@ public final class VersionEdits {
     }
 
     /**
-     * Adds the lines and names.
+     * Adds the lines and names, and makes the dropped lines optional.
      *
      * @param senders who alone may have the new lines, and empty if they are due from all
      * @throws InvalidEditException if the dataset is no longer a form
@@ -59,6 +59,7 @@ public final class VersionEdits {
             }
             edits.limit(edits.entry(added.line()), isNew, changes.month(), senders);
         }
+        changes.dropped().forEach(line -> edits.entry(line).put("optional", true));
         edits.extendFormulas(changes.added(), changes.column());
         editor.setProperty(editor.root(), FormVersions.PROPERTY, edits.versions);
     }

@@ -46,7 +46,11 @@ final class SectionFinder {
 
     private record Found(FormPart part, FormSection section, Map<String, String> titles, Set<String> keys) {
         Found(FormPart part, FormSection section, Map<String, String> titles) {
-            this(part, section, titles, part.lines().stream().map(FixedForm::key).collect(Collectors.toSet()));
+            this(
+                    part,
+                    section,
+                    titles,
+                    part.lines().stream().map(FixedForm::key).collect(Collectors.toSet()));
         }
 
         boolean has(String line) {

@@ -173,9 +173,17 @@ public final class LineQuestions {
         changes.forEach((way, change) -> choices.add(
                 way == likeliest ? 0 : choices.size(), new Choice(change.value(way), inWords(way, change))));
         choices.addAll(formLines.choices());
-        if (changes.size() == Way.values().length) {
+        if (changes.keySet().containsAll(List.of(Way.ADD, Way.OWN, Way.RENAME))) {
             Collections.swap(choices, changes.size(), changes.size() + 1);
         }
+        return formLines.withChoices(choices);
+    }
+
+    /** The same question with a last answer, that the form has dropped the missing lines. */
+    public static Question withDropping(Question formLines, LineChanges changes) {
+        List<Choice> choices = new ArrayList<>(formLines.choices());
+        choices.add(new Choice(
+                changes.value(Way.DROP), Message.of("lines.drop").with("lines", Decisions.listed(changes.dropped()))));
         return formLines.withChoices(choices);
     }
 

@@ -85,8 +85,8 @@ class QuestionIdsTest {
         has(
                 LineQuestions.formLines(List.of("a", "b", ""), List.of(ANY), false),
                 "second-table:lines@911169ddaaf1 *keep refuse");
-        LineChanges none = new LineChanges("", "", "", List.of(), List.of());
-        String json = "{\"added\":[],\"column\":\"\",\"month\":\"\",\"renamed\":[],\"sender\":\"\"}";
+        LineChanges none = new LineChanges("", "", "", List.of(), List.of(), List.of());
+        String json = "{\"added\":[],\"column\":\"\",\"dropped\":[],\"month\":\"\",\"renamed\":[],\"sender\":\"\"}";
         has(
                 LineQuestions.withLineChanges(
                         LineQuestions.formLines(List.of("a", "b", ""), List.of(ANY), false),

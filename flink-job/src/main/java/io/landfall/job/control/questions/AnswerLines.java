@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Answers that give a fixed form a line, or a line another name. They change the contract, and every waiting file that has one of
+ * Answers that add, drop or rename lines of a fixed form. They change the contract, and every file that waits because of one of
  * these lines is read again, whatever its question's id.
  */
 final class AnswerLines {
@@ -59,7 +59,7 @@ final class AnswerLines {
         LineChanges changes = LineChanges.in(given.question(), way).orElseThrow();
         Set<String> keys = changes.names().stream().map(FixedForm::key).collect(Collectors.toSet());
         List<FileRef> files = AnswerReading.files(given.waiting().stream()
-                .filter(entry -> addedBy(entry).stream()
+                .filter(entry -> changesOf(entry, way == Way.DROP ? way : Way.ADD).stream()
                         .flatMap(own -> own.names().stream())
                         .map(FixedForm::key)
                         .anyMatch(keys::contains)));
@@ -69,8 +69,8 @@ final class AnswerLines {
                         .isPresent())
                 .filter(entry -> order.find(Argument.FILE_ID).stream()
                         .allMatch(entry.file().fileId()::equals))
-                .flatMap(entry ->
-                        addedBy(entry)
+                .flatMap(
+                        entry -> changesOf(entry, Way.ADD)
                                 .map(LineChanges::sender)
                                 .filter(name -> !name.isEmpty())
                                 .or(entry::sender)
@@ -80,8 +80,8 @@ final class AnswerLines {
         return new Plan(files, way, changes, senders, given.choice().label());
     }
 
-    private static Optional<LineChanges> addedBy(LedgerEntry entry) {
-        return entry.question().flatMap(question -> LineChanges.in(question, Way.ADD));
+    private static Optional<LineChanges> changesOf(LedgerEntry entry, Way way) {
+        return entry.question().flatMap(question -> LineChanges.in(question, way));
     }
 
     Answer carryOut(Order order, Plan plan) throws IOException, RefusedException {

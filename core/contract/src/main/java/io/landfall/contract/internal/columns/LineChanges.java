@@ -13,14 +13,17 @@ import java.util.stream.Stream;
  * @param month the last one of the file's period, in ISO 8601; empty if it is not known
  * @param sender as the title names it; empty if it does not
  * @param column a column of figures in the table, which identifies its section
+ * @param dropped the lines that are no longer due
  */
-public record LineChanges(String month, String sender, String column, List<Added> added, List<Renamed> renamed) {
+public record LineChanges(
+        String month, String sender, String column, List<Added> added, List<Renamed> renamed, List<String> dropped) {
     /** The subject of the question. */
     public static final String SUBJECT = "lines";
 
     public LineChanges {
         added = List.copyOf(added);
         renamed = List.copyOf(renamed);
+        dropped = List.copyOf(dropped);
     }
 
     /** The answers, whose values begin with these words. */
@@ -30,7 +33,9 @@ public record LineChanges(String month, String sender, String column, List<Added
         /** Only the file's sender may have them. */
         OWN,
         /** Some are other names of missing lines, and the rest is added. */
-        RENAME;
+        RENAME,
+        /** The missing lines are optional from now on. */
+        DROP;
 
         private String prefix() {
             return name().toLowerCase(Locale.ROOT) + " ";
@@ -61,11 +66,15 @@ public record LineChanges(String month, String sender, String column, List<Added
         return id.startsWith(Question.Kind.SECOND_TABLE.topic(SUBJECT) + "@");
     }
 
-    /** Whether an answer to a question may change the form. */
-    public static boolean areOfferedBy(Question question) {
-        return hasId(question.id())
-                && question.choices().stream()
-                        .anyMatch(choice -> Way.of(choice.value()).isPresent());
+    /** Whether a question is about new lines. */
+    public static boolean areAddedBy(Question question) {
+        return question.choices().stream()
+                .anyMatch(choice -> isOne(question, choice) && choice.value().startsWith(Way.ADD.prefix()));
+    }
+
+    /** Whether an answer to a question changes the form. */
+    public static boolean isOne(Question question, Question.Choice choice) {
+        return hasId(question.id()) && Way.of(choice.value()).isPresent();
     }
 
     /** What one of the answers to a question changes, if it is offered. The question must not be shortened. */
@@ -82,9 +91,10 @@ public record LineChanges(String month, String sender, String column, List<Added
         return way.prefix() + Json.text(this);
     }
 
-    /** The names in the file that it is about. */
+    /** The names of the lines that it is about. */
     public List<String> names() {
-        return Stream.concat(added.stream().map(Added::line), renamed.stream().map(Renamed::name))
+        return Stream.of(added.stream().map(Added::line), renamed.stream().map(Renamed::name), dropped.stream())
+                .flatMap(names -> names)
                 .toList();
     }
 }

@@ -4,13 +4,18 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.sender.Sender;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** While a period is closed, a contract changes unasked only in ways that are {@linkplain HarmlessSettings known to be harmless}. */
 public final class ClosedRules {
@@ -41,14 +46,31 @@ public final class ClosedRules {
     /** Returns if a contract may take the place of another. It reads the history only if a difference may matter. */
     public static void require(LedgerFiles files, DatasetContract old, DatasetContract now)
             throws IOException, AlteredException {
-        List<Message> differences = differences(old, now);
-        if (!differences.isEmpty()
-                && !History.read(files, now.dataset()).state().closed().isEmpty()) {
+        if (differences(old, now).isEmpty()) {
+            return;
+        }
+        DatasetState state = History.read(files, now.dataset()).state();
+        List<Message> differences = differences(old, now, sender -> mayHaveClosedRows(state, old, sender));
+        if (!differences.isEmpty() && !state.closed().isEmpty()) {
             throw new AlteredException(now.sha256(), Message.all(differences));
         }
     }
 
+    private static boolean mayHaveClosedRows(DatasetState state, DatasetContract contract, String sender) {
+        TotalRules rules = TotalRules.of(contract);
+        return state.versions().stream()
+                .filter(version -> version.sender().equals(sender))
+                .anyMatch(version -> state.closed().stream()
+                        .map(ClosedPeriod::period)
+                        .anyMatch(period -> rules.touches(version, new Days(period.first(), period.last()))));
+    }
+
     static List<Message> differences(DatasetContract old, DatasetContract now) {
+        return differences(old, now, sender -> true);
+    }
+
+    private static List<Message> differences(
+            DatasetContract old, DatasetContract now, Predicate<String> hasClosedRows) {
         List<Message> differences = new ArrayList<>();
         TotalRules before = TotalRules.of(old);
         TotalRules after = TotalRules.of(now);
@@ -59,7 +81,7 @@ public final class ClosedRules {
                 || (before.total().isPresent() && !before.total().equals(after.total()))) {
             differences.add(Message.of("closing.rules.summing"));
         }
-        if (replacesForms(old) != replacesForms(now) || movesFilesOfSenders(old, now)) {
+        if (replacesForms(old) != replacesForms(now) || movesFilesOfSenders(old, now, hasClosedRows)) {
             differences.add(Message.of("closing.rules.counting"));
         }
         List<String> others = new ArrayList<>(HarmlessSettings.otherDifferences(old, now));
@@ -104,10 +126,14 @@ public final class ClosedRules {
                 && !contract.senders().all().isEmpty();
     }
 
-    /** Whether files of a sender become those of another, so that other files displace each other. */
-    private static boolean movesFilesOfSenders(DatasetContract old, DatasetContract now) {
-        return old.senders().all().stream()
-                .anyMatch(sender -> !now.senders().idOf(sender.name()).equals(sender.id()));
+    /** Whether files of a sender become those of another, so that other files displace each other. A merge in open periods does not count. */
+    private static boolean movesFilesOfSenders(
+            DatasetContract old, DatasetContract now, Predicate<String> hasClosedRows) {
+        return old.senders().all().stream().anyMatch(sender -> {
+            String id = now.senders().idOf(sender.name());
+            boolean isMerged = old.senders().all().stream().map(Sender::id).anyMatch(id::equals);
+            return !id.equals(sender.id()) && (!isMerged || hasClosedRows.test(sender.id()));
+        });
     }
 
     /** A wider type keeps them. */
