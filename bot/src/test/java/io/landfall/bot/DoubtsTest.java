@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.columns.LineChanges;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.reading.question.LineQuestions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +44,22 @@ class DoubtsTest {
     @AfterEach
     void stops() {
         offices.close();
+    }
+
+    @Test
+    void aSenderAnswersAboutMissingLinesButDropsNoneFromTheForm() throws Exception {
+        Question question = LineQuestions.withDropping(
+                LineQuestions.formLines(List.of("fuel"), List.of(Message.text("missing")), false),
+                new LineChanges("", "", "", List.of(), List.of(), List.of("Fuel")));
+        String page = "/files/" + new LinkedOffices(offices).asks("North/a.csv", "North", question).key();
+        offices.look();
+
+        assertThat(get(page)).contains("the form has dropped");
+        assertThat(get(link)).contains("name=\"choice\" value=\"0\"").doesNotContain("the form has dropped");
+        String own = link + "/files/" + TestEvents.file("North/a.csv").fileId() + "/answer";
+        assertThat(offices.ask("POST", own, "choice=2").statusCode()).isEqualTo(403);
+        offices.ask("POST", own, "choice=0");
+        assertThat(offices.commands()).map(command -> command.arguments().get("choice")).containsOnlyOnce("keep");
     }
 
     @Test

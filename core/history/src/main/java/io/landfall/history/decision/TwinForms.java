@@ -55,10 +55,10 @@ final class TwinForms {
                 continue;
             }
             if (unmerged.contains(other.sender())) {
-                found.add(finding(Message.of("doubt.unmerged"), version, other));
+                found.add(finding(version, other, true));
             } else if ((hasNewSender.test(version) || hasNewSender.test(other))
                     && areTwins(figures(version), figures(other))) {
-                found.add(finding(Message.of("doubt.twin"), version, other));
+                found.add(finding(version, other, false));
             }
         }
         return found;
@@ -103,11 +103,13 @@ final class TwinForms {
         return 3 * shared.size() >= 2 * Math.max(one.size(), other.size()) && digits >= MIN_DIGITS;
     }
 
-    private Finding finding(Message why, Version version, Version other) {
+    private Finding finding(Version version, Version other, boolean areUnmerged) {
         Senders senders = rules.contract().senders();
-        Message text = why.with("file", other.name())
-                .with("sender", senders.nameOf(version.sender()))
-                .with("other", senders.nameOf(other.sender()));
+        String sender = senders.nameOf(version.sender());
+        String known = senders.nameOf(other.sender());
+        Message text = areUnmerged
+                ? Message.of("doubt.unmerged").with("file", other.name()).with("sender", sender).with("other", known)
+                : Message.of("doubt.twin").with("file", other.name()).with("sender", sender).with("other", known);
         return new Finding(
                         Doubt.Topic.REPEATS,
                         other,
