@@ -56,10 +56,10 @@ class DoubtsTest {
 
         assertThat(get(page)).contains("the form has dropped");
         assertThat(get(link)).contains("name=\"choice\" value=\"0\"").doesNotContain("the form has dropped");
-        String own = link + "/files/" + TestEvents.file("North/a.csv").fileId() + "/answer";
+        String own = link + page + "/answer";
         assertThat(offices.ask("POST", own, "choice=2").statusCode()).isEqualTo(403);
         offices.ask("POST", own, "choice=0");
-        assertThat(offices.commands()).map(command -> command.arguments().get("choice")).containsOnlyOnce("keep");
+        assertThat(answers()).map(answer -> answer.get("choice")).containsExactly("keep");
     }
 
     @Test
