@@ -51,7 +51,10 @@ class DoubtsTest {
         Question question = LineQuestions.withDropping(
                 LineQuestions.formLines(List.of("fuel"), List.of(Message.text("missing")), false),
                 new LineChanges("", "", "", List.of(), List.of(), List.of("Fuel")));
-        String page = "/files/" + new LinkedOffices(offices).asks("North/a.csv", "North", question).key();
+        String page = "/files/"
+                + new LinkedOffices(offices)
+                        .asks("North/a.csv", "North", question)
+                        .key();
         offices.look();
 
         assertThat(get(page)).contains("the form has dropped");

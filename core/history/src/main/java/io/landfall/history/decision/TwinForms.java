@@ -108,8 +108,14 @@ final class TwinForms {
         String sender = senders.nameOf(version.sender());
         String known = senders.nameOf(other.sender());
         Message text = areUnmerged
-                ? Message.of("doubt.unmerged").with("file", other.name()).with("sender", sender).with("other", known)
-                : Message.of("doubt.twin").with("file", other.name()).with("sender", sender).with("other", known);
+                ? Message.of("doubt.unmerged")
+                        .with("file", other.name())
+                        .with("sender", sender)
+                        .with("other", known)
+                : Message.of("doubt.twin")
+                        .with("file", other.name())
+                        .with("sender", sender)
+                        .with("other", known);
         return new Finding(
                         Doubt.Topic.REPEATS,
                         other,
