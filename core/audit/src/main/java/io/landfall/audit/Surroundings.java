@@ -3,6 +3,8 @@ package io.landfall.audit;
 import io.landfall.audit.LeftLine.Verdict;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.TotalLabel;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -195,10 +197,32 @@ final class Surroundings {
                     && other.filter(names -> heads(names, line.row)).isPresent()
                     && !fillsARow(line)) {
                 line.verdict = Verdict.OTHER_TABLE;
-            } else if (line.is(Verdict.OPEN) && at < header && !fillsARow(line)) {
+            } else if (line.is(Verdict.OPEN) && at < header && (!fillsARow(line) || isPeriod(line) || hasCodes(at))) {
                 line.verdict = Verdict.HEADING;
             }
         }
+    }
+
+    /** Whether a line of the title, or one of the two above it, names a register or a contact: «ОКПО», "Phone". */
+    private boolean hasCodes(int at) {
+        return lines.subList(Math.max(0, at - 2), at + 1).stream()
+                        .flatMap(line -> line.row.texts().stream())
+                        .anyMatch(text -> Vocabulary.occursIn(Meaning.REGISTER, text)
+                                || Vocabulary.occursIn(Meaning.CONTACT_DETAIL, text))
+                && !hasOwnHeaderAbove(at)
+                && hasOwnHeaderAbove(header + 1);
+    }
+
+    /** A printed form has a cell for each part of its period: «за | январь | 20 | 27 | г.». */
+    private static boolean isPeriod(LeftLine line) {
+        String words = Vocabulary.wordsOf(String.join(" ", line.row.texts()));
+        return Vocabulary.occursIn(Meaning.COVERED, words)
+                && (Vocabulary.occursIn(Meaning.DATE_PART, words)
+                        || Arrays.stream(words.split(" ", -1)).anyMatch(word -> Vocabulary.month(word) > 0))
+                && line.stated()
+                        .mapToDouble(column -> line.figures[column])
+                        .allMatch(figure -> figure > 0 && figure <= LAST_YEAR && figure == Math.rint(figure))
+                && String.join(" ", line.row.texts()).matches("(?s).*(?<!\\d)20 ?\\d ?\\d(?!\\d).*");
     }
 
     /** Whether a header has a name above most cells of a line. The first column often has none. */

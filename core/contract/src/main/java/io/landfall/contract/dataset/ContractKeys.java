@@ -129,8 +129,10 @@ public final class ContractKeys {
 
     public static final ContractKey<FormSections> FORM_SECTIONS = ContractKey.ofDataset(
                     FormSections.PROPERTY, FormSections.NONE, FormSectionsParser::read)
-            .withSchema("""
-                    {"type": "array", "minItems": 2, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""", "The [sections](reports/form-sections.md) of a fixed form that has several tables.")
+            .withSchema(
+                    """
+                    {"type": "array", "minItems": 1, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""",
+                    "The [sections](reports/form-sections.md) of a fixed form that has several tables, or a title apart from its table.")
             .onChange(OnChange.KEEP_ROWS)
             .editedAs(Field.NONE, Message.of("section.all"))
             .withWords((contract, column) -> Phrases.first(

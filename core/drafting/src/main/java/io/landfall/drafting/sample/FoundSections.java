@@ -17,7 +17,6 @@ import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.layout.TitleUnit;
 import io.landfall.reading.row.Frame;
-import io.landfall.reading.title.Title;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -169,7 +168,7 @@ public final class FoundSections {
                         : first.fields().stream().map(field -> field + 1).toList(),
                 first.sheet().name(),
                 titles,
-                Optional.of(new FormHead(new Title(title), naming)),
+                Optional.of(new FormHead(form.title(first, title), naming)),
                 List.of());
         List<Row> rows = new ArrayList<>();
         for (FormPart page : pages) {

@@ -181,14 +181,18 @@ public final class DraftForm {
 
     private void addSenders() {
         List<Guess> named = common(TitleRoles::senders, false);
-        Optional<Guess> differing = Stream.concat(named.stream(), common(TitleRoles::unlabelled, false).stream())
+        Optional<Guess> differing = named.stream()
                 .filter(guess -> values(guess, false).size() > 1)
-                .findFirst();
+                .max(Comparator.comparingLong(this::formsBy))
+                .or(() -> common(TitleRoles::unlabelled, false).stream()
+                        .filter(guess -> values(guess, false).size() > 1)
+                        .findFirst());
         List<Edit> byPath = differing.isPresent() || files.size() == 1
                 ? List.of()
                 : DraftSenders.of(plain, files).edits();
         Edits.apply(byPath, editor);
         differing
+                .or(() -> byPath.isEmpty() ? differingInOnePeriod() : Optional.empty())
                 .or(() -> named.stream().filter(any -> byPath.isEmpty()).findFirst())
                 .ifPresent(guess -> {
                     add(guess, Role.SENDER);
@@ -199,6 +203,24 @@ public final class DraftForm {
                                     TitleColumns.ofSender(editor.contract()).orElseThrow())),
                             editor);
                 });
+    }
+
+    /** The labelled text that distinguishes most forms of one period. It must give two senders for each period. */
+    private Optional<Guess> differingInOnePeriod() {
+        long periods = titles.stream().map(DraftForm::month).distinct().count();
+        return common(TitleRoles::labelled, false).stream()
+                .filter(guess -> formsBy(guess) >= 2 * periods)
+                .filter(guess -> titles.stream().allMatch(title -> month(title).isPresent()))
+                .max(Comparator.comparingLong(this::formsBy));
+    }
+
+    /** How many different forms there are if the sender stands at a place. Two firms of one region are one form by their region. */
+    private long formsBy(Guess guess) {
+        return titles.stream()
+                .flatMap(title -> title.find(guess.place(), false).stream()
+                        .map(value -> List.of(month(title), HeaderKey.of(value))))
+                .distinct()
+                .count();
     }
 
     private void addPeriod() {

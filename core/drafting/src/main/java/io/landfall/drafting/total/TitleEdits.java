@@ -18,6 +18,7 @@ import io.landfall.reading.date.TitleDates;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.title.Title;
 import io.landfall.reading.title.TitleColumns;
+import io.landfall.reading.title.TitleRoles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class TitleEdits {
         Title title = new Title(titles);
         Title.Cell cell = title.cells().stream()
                 .filter(each -> each.line() == line && each.field() <= field)
-                .reduce((first, last) -> last)
+                .reduce((first, last) -> last.field() > first.field() || fits(title, last, role) ? last : first)
                 .orElseThrow(() ->
                         new InvalidEditException(Message.of("title.no-cell").with("line", line)));
         String shown = Decisions.shown(cell.text());
@@ -59,6 +60,15 @@ public final class TitleEdits {
                                 ? Message.of("title.not-a-date").with("text", shown)
                                 : Message.of("title.no-label").with("text", shown)));
         return of(new Attributes(document), place, title.label(cell), title.find(place, role == Role.DATE), role);
+    }
+
+    /** Of the labels in one cell, whether this one is meant. */
+    private static boolean fits(Title title, Title.Cell cell, Role role) {
+        Stream<TitleRoles.Guess> guesses = role == Role.DATE
+                ? TitleRoles.period(title).stream()
+                : TitleRoles.senders(title).stream().limit(1);
+        return guesses.flatMap(guess -> title.find(guess.place(), role == Role.DATE).stream())
+                .anyMatch(cell.text()::contains);
     }
 
     /** The edits for a place at which some files have these values. */

@@ -109,6 +109,11 @@ public final class Vocabulary {
         COMPANY,
         LEGAL_FORM,
         CONTACT,
+        NAME,
+        REGISTER,
+        CONTACT_DETAIL,
+        BEFORE_DETAIL,
+        DATE_PART,
         REMARK,
         QUANTITY,
         SUBJECT,
@@ -176,9 +181,10 @@ public final class Vocabulary {
                 .toList();
     }
 
+    /** Whether a text begins with an entry of a list. A text without words begins with none. */
     public static boolean starts(Meaning meaning, String text) {
         String words = wordsOf(text) + " ";
-        return of(meaning).stream().anyMatch(word -> words.startsWith(word + " "));
+        return of(meaning).stream().anyMatch(word -> !word.isEmpty() && words.startsWith(word + " "));
     }
 
     /** Whether a text stands for a missing number or date. */

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,9 +25,16 @@ import java.util.stream.Stream;
  *
  * @param parts in the order of the workbook
  * @param titles for each sheet the rows above its first table; all its rows if it has none
+ * @param surroundings for each sheet all rows outside its tables
+ * @param hasParticulars whether it has tables of codes or contacts, or codes below a table; these are no parts
  * @param tooLong the sheets that have more rows than a form can have; they are not searched
  */
-public record FormBook(List<FormPart> parts, Map<Sheet, List<Row>> titles, List<Sheet> tooLong) {
+public record FormBook(
+        List<FormPart> parts,
+        Map<Sheet, List<Row>> titles,
+        Map<Sheet, Title> surroundings,
+        boolean hasParticulars,
+        List<Sheet> tooLong) {
 
     /** Leaves room for captions, headers and signatures around the lines of a form. */
     private static final int MAX_ROWS = 5 * UnitTotals.MAX_UNITS;
@@ -35,6 +44,8 @@ public record FormBook(List<FormPart> parts, Map<Sheet, List<Row>> titles, List<
     public static FormBook of(Book book) throws IOException {
         List<FormPart> parts = new ArrayList<>();
         Map<Sheet, List<Row>> titles = new LinkedHashMap<>();
+        Map<Sheet, Title> surroundings = new LinkedHashMap<>();
+        boolean hasParticulars = false;
         List<Sheet> tooLong = new ArrayList<>();
         for (Sheet sheet : book.sheets()) {
             if (sheet.isHidden() || sheet.isEmpty() || sheet.name().equals(TemplateLayout.LISTS)) {
@@ -52,11 +63,28 @@ public record FormBook(List<FormPart> parts, Map<Sheet, List<Row>> titles, List<
                             .stream()
                             .filter(row -> !row.texts().isEmpty())
                             .toList();
-            List<FormPart> own = SheetParts.of(sheet, rows);
+            List<FormPart> own = new ArrayList<>(SheetParts.of(sheet, rows));
+            hasParticulars |= own.removeIf(Particulars::areAllOf);
+            hasParticulars |= !own.isEmpty()
+                    && outside(rows, own).stream()
+                            .anyMatch(row -> Particulars.isHeader(row)
+                                    || (row.line() > own.get(0).body().get(0).line() && Particulars.areAllOf(row)));
             parts.addAll(own);
-            titles.put(sheet, own.isEmpty() ? rows : own.get(0).above());
+            titles.put(sheet, outside(own.isEmpty() ? rows : own.get(0).above(), own));
+            surroundings.put(sheet, new Title(outside(rows, own)));
         }
-        return new FormBook(parts, titles, tooLong);
+        return new FormBook(parts, titles, surroundings, hasParticulars, tooLong);
+    }
+
+    /** Without the rows that number columns, since they stand between a label and its value. */
+    private static List<Row> outside(List<Row> rows, List<FormPart> parts) {
+        Set<Long> inside = parts.stream()
+                .flatMap(part -> Stream.concat(part.header().stream(), part.body().stream()))
+                .map(Row::line)
+                .collect(Collectors.toSet());
+        return rows.stream()
+                .filter(row -> !inside.contains(row.line()) && !PartRows.isNumbering(row))
+                .toList();
     }
 
     public static UnreadableFileException tooManySections() {
@@ -77,12 +105,22 @@ public record FormBook(List<FormPart> parts, Map<Sheet, List<Row>> titles, List<
                 .toList();
     }
 
-    /** The title of a part: that of its own sheet, unless another sheet has more of what is wanted. */
-    public List<Row> title(FormPart part, Function<Title, Long> wanted) {
+    /** The rows of a part's title: that of its own sheet, unless another sheet has more of what is wanted. */
+    public List<Row> titleRows(FormPart part, Function<Title, Long> wanted) {
         return Stream.concat(Stream.of(titles.getOrDefault(part.sheet(), List.of())), titles.values().stream())
                 .map(rows -> Map.entry(rows, wanted.apply(new Title(rows))))
                 .reduce((best, next) -> next.getValue() > best.getValue() ? next : best)
                 .orElseThrow()
                 .getKey();
+    }
+
+    /** A title of these rows. It takes what they lack from around the tables: on the part's sheet first, then on the others. */
+    public Title title(FormPart part, List<Row> rows) {
+        return new Title(
+                rows,
+                Stream.concat(Stream.of(part.sheet()), surroundings.keySet().stream())
+                        .distinct()
+                        .map(surroundings::get)
+                        .toList());
     }
 }

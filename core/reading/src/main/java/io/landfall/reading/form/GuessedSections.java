@@ -53,7 +53,7 @@ public final class GuessedSections {
         }
     }
 
-    /** In their order, with the single values last; none unless the workbook is evidently a form with several. */
+    /** In their order, with the single values last; none unless the workbook is evidently a form with several, or with one that is not all of it. */
     public static List<Section> of(FormBook book) {
         Set<Sheet> evident = book.parts().stream()
                 .filter(part -> part.isEvident() && (!part.hasSingleValues() || part.first() == 1))
@@ -70,7 +70,9 @@ public final class GuessedSections {
         }
         sections.sort(Comparator.comparing(section -> section.first().hasSingleValues()));
         // A summary beside the sheets of months or senders is no section of them.
-        boolean isForm = sections.size() > 1
+        boolean isForm = (sections.size() > 1
+                        || (sections.size() == 1
+                                && needsWholeBook(book, sections.get(0).first())))
                 && book.tooLong().isEmpty()
                 && sections.stream().noneMatch(Section::repeatsOnOneSheet)
                 && sections.stream()
@@ -78,24 +80,35 @@ public final class GuessedSections {
                                 .distinct()
                                 .count()
                         == 1
-                && sections.stream().map(Section::first).anyMatch(part -> isOfForm(part, title(book, part), sections));
+                && sections.stream().map(Section::first).anyMatch(part -> isOfForm(book, part, sections));
         return isForm ? sections : List.of();
     }
 
-    /** The rows that name the period and the sender of a part. */
+    /** Whether a form of one table has tables of particulars, or its period or sender elsewhere than above the table. */
+    private static boolean needsWholeBook(FormBook book, FormPart part) {
+        Title own = new Title(part.above());
+        Title whole = book.title(part, title(book, part));
+        return book.hasParticulars()
+                || (TitleRoles.senders(own).isEmpty()
+                        && !TitleRoles.senders(whole).isEmpty())
+                || (TitleRoles.period(own).isEmpty() && TitleRoles.period(whole).isPresent());
+    }
+
+    /** The rows that name the period of a part, and if possible its sender. */
     public static List<Row> title(FormBook book, FormPart part) {
-        return book.title(
+        return book.titleRows(
                 part,
-                title -> TitleRoles.period(title).stream().count()
+                title -> 2 * TitleRoles.period(title).stream().count()
                         + (TitleRoles.senders(title).isEmpty() ? 0 : 1));
     }
 
-    private static boolean isOfForm(FormPart part, List<Row> title, List<Section> all) {
+    private static boolean isOfForm(FormBook book, FormPart part, List<Section> all) {
         if (part.hasSingleValues()) {
             return false;
         }
+        List<Row> title = title(book, part);
         boolean hasCodes = part.names().stream().anyMatch(PartRows::namesLineCodes);
-        boolean hasSender = !TitleRoles.senders(new Title(title)).isEmpty();
+        boolean hasSender = !TitleRoles.senders(book.title(part, title)).isEmpty();
         boolean hasCaption = PartRows.namesSection(part.name());
         return FormHead.of(new Frame(title, part.header(), part.numbering(), part.names(), part.body()))
                         .isPresent()

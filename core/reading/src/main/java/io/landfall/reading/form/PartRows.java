@@ -89,9 +89,9 @@ final class PartRows {
         return namesSection(text) || ORDINAL.matcher(text).matches();
     }
 
-    /** Whether it begins with a word such as "Section". The vocabulary also accepts a text without words. */
+    /** Whether it begins with a word such as "Section". */
     static boolean namesSection(String text) {
-        return !Vocabulary.wordsOf(text).isEmpty() && Vocabulary.starts(Meaning.SECTION, text);
+        return Vocabulary.starts(Meaning.SECTION, text);
     }
 
     /** Whether it begins like "(1001)". Medical forms number their tables and single values so. */
@@ -100,8 +100,7 @@ final class PartRows {
     }
 
     static boolean isMemo(Row row) {
-        return beginsWithWords(row)
-                && Vocabulary.starts(Meaning.MEMO, row.texts().get(0));
+        return Vocabulary.starts(Meaning.MEMO, row.texts().get(0));
     }
 
     private static boolean beginsWithWords(Row row) {
@@ -120,7 +119,6 @@ final class PartRows {
     static boolean isSignature(Row row) {
         String first = row.texts().get(0);
         return !namesLines(row)
-                && beginsWithWords(row)
                 && (Vocabulary.starts(Meaning.FOOTNOTE, first) || Vocabulary.starts(Meaning.SIGNED, first));
     }
 

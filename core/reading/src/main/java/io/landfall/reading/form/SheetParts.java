@@ -36,7 +36,7 @@ final class SheetParts {
         this.rows = rows;
     }
 
-    /** The parts from top to bottom; none if the sheet has no table. No row may be blank. */
+    /** The parts from top to bottom, with the tables of {@link Particulars}; none if the sheet has no table. No row may be blank. */
     static List<FormPart> of(Sheet sheet, List<Row> rows) {
         return new SheetParts(sheet, rows).split();
     }
@@ -51,7 +51,7 @@ final class SheetParts {
             if ((!isNumbered && !PartRows.isLine(row)) || beginsTable(at)) {
                 continue;
             }
-            if (isOpen && !isBelowSignature(at)) {
+            if (isOpen && !isBelowSignature(at) && !isParticularBelow(at)) {
                 addLine(at);
             }
         }
@@ -64,16 +64,19 @@ final class SheetParts {
         return all;
     }
 
-    /** The last line of a part. Signatures or a further caption are cut off if they have numbers that would be read as a row. */
+    /** The last line of a part. Signatures, particulars or a further caption are cut off if they would be read as a row. */
     private int beforeFooter(FormPart part, int last) {
         long lastOfBody = part.body().get(part.body().size() - 1).line();
         List<Row> footer = rows.stream()
                 .filter(row -> row.line() > lastOfBody && row.line() <= last)
-                .dropWhile(row -> !PartRows.isSignature(row) && !PartRows.hasTableNumber(row))
+                .dropWhile(row ->
+                        !PartRows.isSignature(row) && !PartRows.hasTableNumber(row) && !Particulars.beginWith(row))
                 .toList();
         boolean isLikeRow = footer.stream()
                 .anyMatch(row -> row.filled() > 1
-                        && (PartRows.hasTableNumber(row) || (row.isBlank(part.label()) && PartRows.isLine(row))));
+                        && (PartRows.hasTableNumber(row)
+                                || Particulars.beginWith(row)
+                                || (row.isBlank(part.label()) && PartRows.isLine(row))));
         return isLikeRow ? (int) footer.get(0).line() - 1 : last;
     }
 
@@ -105,6 +108,12 @@ final class SheetParts {
                 && (top == bottom || !hasCode(rows.get(at)))
                 && (PartRows.fields(rows.get(at), CellKind.NUMBER).count() <= 2
                         || rows.get(at).isBlank(part(end).label()));
+    }
+
+    /** A code such as «ИНН» that stands apart from the lines is not one of them. */
+    private boolean isParticularBelow(int at) {
+        return ((at > end || isAfterGap(at) || top == bottom) && Particulars.areAllOf(rows.get(at)))
+                || rows.subList(Math.max(end, at - 2), at).stream().anyMatch(Particulars::isHeader);
     }
 
     private void addLine(int at) {
@@ -248,7 +257,8 @@ final class SheetParts {
     }
 
     private void open(int from, int headerTop, int headerEnd, int firstLine) {
-        start = from;
+        // Tables of particulars at the top of a sheet belong to its title.
+        start = parts.stream().allMatch(Particulars::areAllOf) ? 0 : from;
         top = headerTop;
         bottom = headerEnd;
         body = firstLine;

@@ -105,7 +105,7 @@ public final class BookFinder {
                 .map(GuessedSections.Section::first)
                 .map(part -> part.name().isEmpty() ? part.lines().get(0) : part.name())
                 .toList();
-        if (!sections.isEmpty()) {
+        if (sections.size() > 1) {
             decisions.check(new Check(
                     Check.Kind.NOTHING_LEFT_BEHIND,
                     Check.State.FAILS,

@@ -78,9 +78,9 @@ final class SectionFinder {
         Map<List<Object>, List<Found>> filled = new LinkedHashMap<>();
         for (Map.Entry<FormPart, FormSection> each : known.entrySet()) {
             FormPart part = each.getKey();
-            List<Row> title = form.title(part, this::valuesIn);
+            List<Row> title = form.titleRows(part, this::valuesIn);
             TitleParameters.add(parameters, TitleParameters.of(title), contract);
-            Map<String, String> values = TitleColumns.values(title, terms);
+            Map<String, String> values = TitleColumns.values(form.title(part, title), terms);
             filled.computeIfAbsent(
                             List.of(values, isFormOfSheet() ? part.sheet().name() : ""), any -> new ArrayList<>())
                     .add(new Found(part, each.getValue(), values));
@@ -104,16 +104,17 @@ final class SectionFinder {
                 .isPresent();
     }
 
+    /** A date counts double, since texts are also found outside the title. */
     private long valuesIn(Title title) {
         return contract.reading().fromTitle().entrySet().stream()
-                .filter(each -> !title.find(
-                                each.getValue(),
-                                contract.columns()
-                                        .get(contract.indexOf(each.getKey()))
-                                        .type()
-                                        .hasDate())
-                        .isEmpty())
-                .count();
+                .mapToLong(each -> {
+                    boolean isDate = contract.columns()
+                            .get(contract.indexOf(each.getKey()))
+                            .type()
+                            .hasDate();
+                    return title.find(each.getValue(), isDate).isEmpty() ? 0 : isDate ? 2 : 1;
+                })
+                .sum();
     }
 
     private void refuseOtherFile(FormBook form, Map<FormPart, FormSection> known) throws UnreadableFileException {

@@ -19,7 +19,12 @@ public final class Title {
     private static final Pattern LABELLED = Pattern.compile("(\\p{L}[^:=]{0,62}?) ?(?:(?<!\\d):|: |=)(?!//).*");
     private static final Pattern FILLING = Pattern.compile("^(?:[\\s:=_.,;)]|[-–—](?!\\d))+|[\\s_,;(–—-]+$");
 
-    private final List<Cell> cells = new ArrayList<>();
+    private final List<Cell> cells;
+
+    /** The cells as the file has them. A contract may name words that span two labels of one cell. */
+    private final List<Cell> written;
+
+    private final List<Title> further;
 
     /** A cell with a text; its field counts from 0. */
     public record Cell(long line, int field, String text) {
@@ -29,17 +34,40 @@ public final class Title {
         }
     }
 
-    /** In a text, a delimiter with a space behind it is punctuation, unless a label follows. */
     public Title(List<Row> rows) {
-        for (Row row : rows) {
-            int first = cells.size();
-            for (int field = 0; field < row.size() && cells.size() < MAX_CELLS; field++) {
-                Cell cell = new Cell(
-                        row.line(), field, HeaderKey.tidy(row.text(field)).replaceFirst("^[#/ ]+", ""));
+        this(rows, List.of());
+    }
+
+    /** A title that lacks a labelled text takes it from the first of {@code further} that has it. Dates are never taken so. */
+    public Title(List<Row> rows, List<Title> further) {
+        this(cells(rows, true), cells(rows, false), further);
+    }
+
+    private Title(List<Cell> cells, List<Cell> written, List<Title> further) {
+        this.cells = cells;
+        this.written = written;
+        this.further = List.copyOf(further);
+    }
+
+    private static List<Cell> cells(List<Row> rows, boolean byMeaning) {
+        List<Cell> cells = new ArrayList<>();
+        for (int at = 0; at < rows.size() && cells.size() < MAX_CELLS; at++) {
+            List<Cell> line = cells(rows.get(at), byMeaning, MAX_CELLS - cells.size());
+            cells.addAll(byMeaning ? SplitDates.joined(line) : line);
+        }
+        return List.copyOf(cells);
+    }
+
+    /** In a text, a delimiter with a space behind it is punctuation, unless a label follows. */
+    private static List<Cell> cells(Row row, boolean splits, int max) {
+        List<Cell> cells = new ArrayList<>();
+        for (int field = 0; field < row.size() && cells.size() < max; field++) {
+            for (String text : splits ? Labels.split(row.text(field)) : List.of(row.text(field))) {
+                Cell cell = new Cell(row.line(), field, HeaderKey.tidy(text).replaceFirst("^[#/ ]+", ""));
                 if (cell.text().isEmpty()) {
                     continue;
                 }
-                if (cells.size() > first
+                if (!cells.isEmpty()
                         && !row.isOfSheet()
                         && row.cells().get(field).startsWith(" ")
                         && cell.label().isEmpty()) {
@@ -49,14 +77,40 @@ public final class Title {
                 cells.add(cell);
             }
         }
+        return cells;
     }
 
+    /** Whether a row has numbers only within a period that is spread over cells. */
+    public static boolean isSplitDate(Row row) {
+        List<Cell> line = cells(row, false, MAX_CELLS);
+        List<Cell> joined = SplitDates.joined(line);
+        return joined.size() < line.size()
+                && joined.stream().noneMatch(cell -> cell.text().matches("[-\\d ,.]*\\d"));
+    }
+
+    /** A cell with several labels is one cell for each, and a period that is spread over cells is one. */
     public List<Cell> cells() {
-        return List.copyOf(cells);
+        return cells;
+    }
+
+    List<Title> further() {
+        return further;
     }
 
     /** The different texts at a place. A cell that has the words as its label wins over one that only contains them. */
     public List<String> find(TitleCell place, boolean isDate) {
+        return Stream.of(
+                        Stream.of(this),
+                        Stream.of(new Title(written, written, List.of())).filter(any -> !written.equals(cells)),
+                        further.stream().filter(any -> !isDate && !place.equals(TitleCell.ALONE)))
+                .flatMap(titles -> titles)
+                .map(title -> title.findOwn(place, isDate))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private List<String> findOwn(TitleCell place, boolean isDate) {
         Words after = Words.of(place.after());
         List<Cell> labelled = cells.stream()
                 .filter(cell -> after.size() > 0
@@ -76,12 +130,19 @@ public final class Title {
 
     /** "Branch manager: Lee" and "Costs by branch and month" name no branch. */
     private boolean mayHave(Cell cell, TitleCell place) {
-        if (cell.label().isPresent()) {
+        if (cell.label().isPresent() || (place.after().isEmpty() && isLabelWithoutColon(cell.text()))) {
             return false;
         }
         return !place.before().isEmpty()
                 || (Words.of(cell.text()).indexOf(Words.of(place.after())) == 0
-                        && (place.after().isEmpty() || rightOf(cell).isEmpty()));
+                        && (place.after().isEmpty()
+                                || rightOf(cell).isEmpty()
+                                || Labels.ofName(cell.text()).equals(Optional.of(place.after()))));
+    }
+
+    /** What follows a name that was not filled in is no name. */
+    private static boolean isLabelWithoutColon(String text) {
+        return Labels.ofName(text).isPresent() || Labels.isOfContact(text) || Labels.isOfCode(text);
     }
 
     private String value(Cell cell, Words after, Words before, boolean isDate) {
@@ -95,6 +156,7 @@ public final class Title {
             // Printed forms have cells of their own for day, month and year.
             value = bare(value + " "
                     + rightOf(cell).stream()
+                            .filter(other -> isDate || !bare(other.text()).isEmpty())
                             .limit(isDate ? MAX_CELLS : 1)
                             .map(Cell::text)
                             .collect(Collectors.joining(" ")));
@@ -110,7 +172,7 @@ public final class Title {
     private List<Cell> rightOf(Cell cell) {
         return line(cell.line())
                 .filter(other -> other.field() > cell.field())
-                .takeWhile(other -> other.label().isEmpty())
+                .takeWhile(other -> other.label().isEmpty() && !Labels.isOfCode(other.text()))
                 .toList();
     }
 
@@ -147,7 +209,8 @@ public final class Title {
     public Optional<String> label(Cell cell) {
         return cell.label()
                 .or(() -> line(cell.line())
-                        .filter(left -> left.field() < cell.field())
+                        .filter(left -> left.field() < cell.field()
+                                && !bare(left.text()).isEmpty())
                         .reduce((first, last) -> last)
                         .map(left -> left.text().replaceFirst("[\\s:=]+$", ""))
                         .filter(text -> text.matches("[\\p{L}№][^:=]*") && !TitleDates.areIn(text)));

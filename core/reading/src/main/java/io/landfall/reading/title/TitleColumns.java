@@ -47,11 +47,12 @@ public final class TitleColumns {
      * @throws UnreadableFileException if a value is ambiguous, or if the date, the sender or a required one is missing
      */
     public static Map<String, String> values(List<Row> titles, Terms terms) throws UnreadableFileException {
+        return terms.contract().reading().fromTitle().isEmpty() ? Map.of() : values(new Title(titles), terms);
+    }
+
+    /** The same for a title that may have further places. */
+    public static Map<String, String> values(Title title, Terms terms) throws UnreadableFileException {
         DatasetContract contract = terms.contract();
-        if (contract.reading().fromTitle().isEmpty()) {
-            return Map.of();
-        }
-        Title title = new Title(titles);
         Map<String, String> values = new HashMap<>();
         for (Column column : contract.columns()) {
             TitleCell place = contract.reading().fromTitle().get(column.name());

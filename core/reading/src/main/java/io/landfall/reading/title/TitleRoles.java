@@ -4,6 +4,7 @@ import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.date.TitleDates;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Guesses which cells of a title have the period and the sender. */
 public final class TitleRoles {
+    private static final int MAX_LABELS = 50;
+
     private TitleRoles() {}
 
     /** A place with its label, if it has one. */
@@ -38,22 +41,57 @@ public final class TitleRoles {
         return title.label(cell).orElseGet(() -> TitleDates.before(cell.text()));
     }
 
-    /** The places that may name the sender, the likeliest first: an office before its company. */
+    /** The places that may name the sender, the likeliest first: an office before its company, and a name before a code. */
     public static List<Guess> senders(Title title) {
-        return Stream.of(Meaning.OFFICE, Meaning.COMPANY)
-                .flatMap(meaning -> title.cells().stream().flatMap(cell -> sender(title, cell, meaning).stream()))
-                .filter(guess -> title.find(guess.place(), false).size() == 1)
-                .filter(guess ->
-                        !TitleDates.areIn(title.find(guess.place(), false).get(0)))
+        // Away from the title, many texts mention an office. There, only a label that begins like that of a sender
+        // counts.
+        Stream<Guess> further = title.further().stream()
+                .flatMap(TitleRoles::ownSenders)
+                .filter(guess -> guess.label().filter(Labels::isOfSender).isPresent());
+        return Stream.concat(ownSenders(title), further)
                 .distinct()
+                .filter(guess -> hasOneText(title, guess))
+                .sorted(Comparator.comparing((Guess guess) -> !isName(title, guess))
+                        .thenComparing(guess -> guess.label()
+                                .filter(label -> !Labels.isOfSender(label))
+                                .isPresent()))
                 .toList();
+    }
+
+    private static Stream<Guess> ownSenders(Title title) {
+        return Stream.of(Meaning.OFFICE, Meaning.COMPANY)
+                .flatMap(meaning -> title.cells().stream()
+                        .flatMap(cell -> Stream.concat(sender(title, cell, meaning).stream(), named(cell, meaning))));
+    }
+
+    private static boolean hasOneText(Title title, Guess guess) {
+        List<String> found = title.find(guess.place(), false);
+        return found.size() == 1 && !TitleDates.areIn(found.get(0));
+    }
+
+    private static boolean isName(Title title, Guess guess) {
+        String value = title.find(guess.place(), false).get(0);
+        return guess.label().filter(Labels::isOfCode).isEmpty() && !Labels.isOfContact(value);
+    }
+
+    /** A name stands behind a label such as «Наименование организации» or below it, and above one in brackets. */
+    private static Stream<Guess> named(Title.Cell cell, Meaning meaning) {
+        return Labels.ofName(cell.text()).stream()
+                .filter(label -> Vocabulary.occursIn(meaning, label) && !Labels.isOfOtherDetail(label))
+                .flatMap(label -> label.startsWith("(")
+                        ? Stream.of(new Guess(
+                                new TitleCell("", "", "", label), Optional.of(label.replaceAll("^\\(|\\)$", ""))))
+                        : Stream.of(TitleCell.between(cell.label().orElse(label), ""), new TitleCell("", "", label, ""))
+                                .filter(place -> place.below().isEmpty()
+                                        || Words.of(cell.text()).size()
+                                                == Words.of(label).size())
+                                .map(place -> new Guess(place, Optional.of(label))));
     }
 
     private static Optional<Guess> sender(Title title, Title.Cell cell, Meaning meaning) {
         Optional<String> label = title.label(cell);
         if (label.isPresent()) {
-            return label.filter(
-                            text -> Vocabulary.occursIn(meaning, text) && !Vocabulary.occursIn(Meaning.CONTACT, text))
+            return label.filter(text -> Vocabulary.occursIn(meaning, text) && !Labels.isOfOtherDetail(text))
                     .map(text -> new Guess(TitleCell.between(text, ""), label));
         }
         List<String> words = Words.of(TitleDates.before(cell.text())).places().stream()
@@ -77,6 +115,19 @@ public final class TitleRoles {
                 .filter(any -> at + 2 < words.size()
                         && !Character.isLowerCase(words.get(at + 1).charAt(0))
                         && Vocabulary.is(Meaning.COVERED, last));
+    }
+
+    /** The texts behind any label, except those of people, contacts and codes. Several files may show that one is the sender. */
+    public static List<Guess> labelled(Title title) {
+        return Stream.concat(Stream.of(title), title.further().stream())
+                .flatMap(each -> each.cells().stream().flatMap(cell -> each.label(cell).stream()))
+                .filter(label -> !Labels.isOfOtherDetail(label))
+                .distinct()
+                .limit(MAX_LABELS)
+                .map(label -> new Guess(TitleCell.between(label, ""), Optional.of(label)))
+                .filter(guess -> hasOneText(title, guess) && isName(title, guess))
+                .filter(guess -> title.find(guess.place(), false).get(0).matches(".*\\p{Lu}.*"))
+                .toList();
     }
 
     /** The cells without label and date. Several files may show that one of them is the sender. */
