@@ -91,6 +91,48 @@ class ConsolidatedTest {
         assertThat(TestSheets.lines(report, 1)).contains("Stock of North for Q1 2026||EUR thousands", "Tea|30|40");
     }
 
+    private void storeHeadcounts() throws IOException {
+        history.apply(TestHistory.CONTRACT
+                        .replace("booked, category: item", "booked, sums: [quantity]")
+                        .replace("{name: South}, {name: East}", "{name: South, from: 2026-03}")
+                + """
+                  - property: landfall.fixedForm
+                    value: {by: [item], lines: [Start, Hired, End], first: [Start], last: [End]}
+                """);
+        history.accept("n1", 1, "North", "2026-01-31T12:00", "'Start', 100, 0", "'Hired', 1, 0", "'End', 101, 0");
+        history.accept("n2", 1, "North", "2026-02-28T12:00", "'Start', 101, 0", "'Hired', 2, 0", "'End', 103, 0");
+        history.accept("s3", 1, "South", "2026-03-31T12:00", "'Start', 20, 0", "'Hired', 4, 0", "'End', 24, 0");
+    }
+
+    @Test
+    void namesASenderWhoJoinsAfterTheOpeningBalance() throws IOException {
+        storeHeadcounts();
+        history.accept("n3", 1, "North", "2026-03-31T12:00", "'Start', 103, 0", "'Hired', 8, 0", "'End', 111, 0");
+        upload(workbook("Memo\nOpening|{{SUM([Quantity]; \"Start\")}}"));
+        String remark = "The opening balance (Start) is as of 2026-01-01,"
+                + " except for senders whose first form is later: South (2026-03-01).";
+
+        byte[] report = report("consolidated");
+
+        assertThat(TestSheets.lines(report, 0))
+                .endsWith(
+                        "Start|120",
+                        "Hired|15",
+                        "End|135",
+                        "The figures are incomplete or in doubt: see the sheet «Notes».");
+        assertThat(TestSheets.lines(report, NOTES)).containsOnlyOnce(remark).noneMatch(note -> note.contains("closing"));
+        assertThat(TestSheets.lines(report("board"), 1)).containsOnlyOnce(remark);
+    }
+
+    @Test
+    void namesASenderWhoEndsBeforeTheClosingBalance() throws IOException {
+        storeHeadcounts();
+
+        assertThat(TestSheets.lines(report("consolidated"), NOTES))
+                .anyMatch(note -> note.contains("The closing balance (End) is as of 2026-03-31,"
+                        + " except for senders whose last form is earlier: North (2026-02-28)."));
+    }
+
     private void storeSections() throws IOException {
         history.apply(TestHistory.CONTRACT
                         .replace("booked, category: item", "booked, sums: [quantity, price]")

@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.history.comparison.Figure;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param rejectedFile exists only if rows are rejected
  * @param otherFiles those of the folder's other tables
  * @param reasons of the rejected rows
+ * @param balances the remarks on a form's opening and closing balances in the total of all months
  */
 record Table(
         DatasetContract contract,
@@ -39,7 +41,8 @@ record Table(
         Path rejectedFile,
         Set<String> otherFiles,
         LeftOut leftOut,
-        List<JoinRejects.Reason> reasons) {
+        List<JoinRejects.Reason> reasons,
+        List<Message> balances) {
     JoinedStatement statement() {
         return leftOut.statement();
     }

@@ -1,5 +1,7 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.total.Days;
+import io.landfall.totals.remark.BalanceDates;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
@@ -90,7 +92,12 @@ final class WriteTable {
                 beside(file, "rejected"),
                 otherFiles,
                 new TableStatement(job.store(), contract, counting).join(history, rows, figures, remarks, otherFiles),
-                new JoinRejects(job.store(), contract, counting).reasons());
+                new JoinRejects(job.store(), contract, counting).reasons(),
+                BalanceDates.remarks(
+                        rules,
+                        counting.stream().map(CountingFile::version).toList(),
+                        Days.ALL,
+                        rules.measures().stream().map(Measure::column).toList()));
     }
 
     /** Nothing is added across units, the lines of a form, or the dates of snapshots. */

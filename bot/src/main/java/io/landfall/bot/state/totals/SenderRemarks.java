@@ -29,7 +29,9 @@ public final class SenderRemarks {
 
     /** On the total of a sender, or of all, in some days. */
     public List<Message> on(Optional<String> sender, Days days) {
-        return all().isEmpty() && !all.rules().isSnapshots() ? List.of() : find(sender, days);
+        // Only these may have a remark in some days, and none in all.
+        boolean hasDatedTotals = all.rules().isSnapshots() || (sender.isEmpty() && all.rules().form().isPresent());
+        return all().isEmpty() && !hasDatedTotals ? List.of() : find(sender, days);
     }
 
     private List<Message> find(Optional<String> sender, Days days) {

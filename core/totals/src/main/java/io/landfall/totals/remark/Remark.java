@@ -16,6 +16,8 @@ public record Remark(Kind kind, Message text) {
         OLD_LOOKUP,
         ABSENT,
         STALE,
+        /** A sender's opening or closing balance is of another day than the others. */
+        BALANCES,
         CORRECTED
     }
 }

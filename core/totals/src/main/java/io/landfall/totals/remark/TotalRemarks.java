@@ -35,10 +35,10 @@ public record TotalRemarks(
     private static final int MAX_NAMES = 5;
     private static final int MAX_NAME_LENGTH = 100;
 
-    /** The remarks on the total of some columns over some days; at most one of each kind. */
+    /** The remarks on the total of some columns over some days. */
     public List<Remark> on(Days days, Collection<String> columns) {
         List<Version> taken = rules.taken(files.counting(), days);
-        return Stream.of(
+        Stream<Remark> ofFiles = Stream.of(
                         amber(days),
                         waiting(days, taken),
                         rejected(taken),
@@ -47,8 +47,8 @@ public record TotalRemarks(
                         oldLookups(days, columns),
                         absent(taken),
                         stale(taken))
-                .flatMap(Optional::stream)
-                .toList();
+                .flatMap(Optional::stream);
+        return Stream.concat(ofFiles, balances(days, columns).stream()).toList();
     }
 
     /** The same for the total of one sender. A file of an unknown sender is no one's. */
@@ -201,29 +201,35 @@ public record TotalRemarks(
         LocalDate newest = Collections.max(last.values());
         return some(last.entrySet().stream()
                         .filter(sender -> sender.getValue().isBefore(newest))
-                        .map(sender -> Message.of("totals.as-of")
-                                .with("name", name(sender.getKey()))
-                                .with("day", sender.getValue()))
+                        .map(sender -> asOf(rules, sender.getKey(), sender.getValue()))
                         .toList())
                 .map(senders -> new Remark(
                         Remark.Kind.STALE,
                         Message.of("totals.stale").with("day", newest).with("senders", senders)));
     }
 
-    private Message name(String sender) {
-        return sender.isEmpty()
-                ? Message.of("totals.empty")
-                : Message.text(rules.contract().senders().nameOf(sender));
+    /** The remarks on opening and closing balances in some columns that are not of one day for all senders. */
+    public List<Remark> balances(Days days, Collection<String> columns) {
+        return BalanceDates.remarks(rules, files.counting(), days, columns).stream()
+                .map(text -> new Remark(Remark.Kind.BALANCES, text))
+                .toList();
     }
 
-    private static Optional<Message> names(Stream<String> names) {
+    static Message asOf(TotalRules rules, String sender, LocalDate day) {
+        Message name = sender.isEmpty()
+                ? Message.of("totals.empty")
+                : Message.text(rules.contract().senders().nameOf(sender));
+        return Message.of("totals.as-of").with("name", name).with("day", day);
+    }
+
+    static Optional<Message> names(Stream<String> names) {
         return some(names.distinct()
                 .sorted()
                 .map(name -> Message.text(UntrustedText.line(name, MAX_NAME_LENGTH)))
                 .toList());
     }
 
-    private static Optional<Message> some(List<Message> all) {
+    static Optional<Message> some(List<Message> all) {
         List<Message> shown = new ArrayList<>(all.subList(0, Math.min(MAX_NAMES, all.size())));
         if (all.size() > MAX_NAMES) {
             shown.add(Message.of("totals.more").with("count", all.size() - MAX_NAMES));
