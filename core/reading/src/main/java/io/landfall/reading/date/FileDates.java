@@ -1,5 +1,10 @@
 package io.landfall.reading.date;
 
+import java.time.YearMonth;
+import java.util.TreeSet;
+import java.util.NavigableSet;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -93,6 +98,31 @@ public final class FileDates {
                                 content.layout(),
                                 content.parameters()),
                         Map.of());
+    }
+
+    /**
+     * The days that a filled form may be about before its questions are answered: the periods in the contract's place and in its path,
+     * which may contradict each other. Empty if neither has one, or if reading the date needs an answer.
+     */
+    public static Optional<Days> ofWaitingForm(DatasetContract contract, String path, Inspection found) {
+        Optional<FixedForm> form = TotalRules.of(contract).form().filter(own -> own.months() > 0);
+        DateSource source = source(contract);
+        if (form.isEmpty() || source == DateSource.MODIFIED || source == DateSource.ROWS) {
+            return Optional.empty();
+        }
+        NavigableSet<LocalDate> dates = new TreeSet<>();
+        try {
+            inDeclaredSource(contract, path, found, new Decisions(Map.of(), Decisions.Asker.WAIT))
+                    .forEach(date -> dates.add(date.toLocalDate()));
+        } catch (UnreadableFileException e) {
+            return Optional.empty(); // the file will ask about its date
+        }
+        stated(contract, path, Map.of()).ifPresent(dates::add);
+        return dates.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Days(
+                        form.get().firstDay(dates.first()),
+                        YearMonth.from(dates.last()).atEndOfMonth()));
     }
 
     /**

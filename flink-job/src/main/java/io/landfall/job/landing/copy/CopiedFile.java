@@ -1,5 +1,6 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param failure why it can't be processed, if that is known already
  * @param companions what an earlier generation kept
  * @param sender whose it is, once that is known
+ * @param period what a form that waits with a question is about, if that is known
  */
 public record CopiedFile(
         ClaimedFile claimed,
@@ -27,7 +29,20 @@ public record CopiedFile(
         Optional<Inspection> inspection,
         Optional<Failure> failure,
         List<KeptCompanion> companions,
-        Optional<String> sender) {
+        Optional<String> sender,
+        Optional<Days> period) {
+
+    /** Without a period. */
+    public CopiedFile(
+            ClaimedFile claimed,
+            String sha256,
+            Optional<String> md5,
+            Optional<Inspection> inspection,
+            Optional<Failure> failure,
+            List<KeptCompanion> companions,
+            Optional<String> sender) {
+        this(claimed, sha256, md5, inspection, failure, companions, sender, Optional.empty());
+    }
 
     public static CopiedFile failed(ClaimedFile claimed, String sha256, Failure failure) {
         return new CopiedFile(
@@ -59,7 +74,11 @@ public record CopiedFile(
     }
 
     public CopiedFile from(Optional<String> name) {
-        return new CopiedFile(claimed, sha256, md5, inspection, failure, companions, name);
+        return new CopiedFile(claimed, sha256, md5, inspection, failure, companions, name, period);
+    }
+
+    public CopiedFile about(Optional<Days> days) {
+        return new CopiedFile(claimed, sha256, md5, inspection, failure, companions, sender, days);
     }
 
     public CopiedFile inspected(Inspection found) {

@@ -1,5 +1,8 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.date.FileDates;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.sender.Senders;
@@ -83,7 +86,24 @@ public final class FindSender {
             return file.inspected(
                     proofs.inspect(file.file(), new InspectContent(contract, rangeBytes, answers, around), original));
         } catch (UnreadableFileException e) {
-            return file.failing(e.failure("landing"));
+            CopiedFile failing = file.failing(e.failure("landing"));
+            return failing.isRefused() ? failing : failing.about(assumedPeriod(file, original, answers));
+        }
+    }
+
+    /** Of a form that waits with a question, as the likeliest answers would read it. */
+    private Optional<Days> assumedPeriod(CopiedFile file, Original original, Map<String, String> answers)
+            throws IOException {
+        if (contract.overview().summaries().form().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return FileDates.ofWaitingForm(
+                    contract,
+                    file.file().name(),
+                    new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original, Decisions.Asker.ASSUME));
+        } catch (UnreadableFileException e) {
+            return Optional.empty(); // these answers refuse it
         }
     }
 }

@@ -96,7 +96,14 @@ final class ExamineFile {
             Arrival arrival = neighbours.of(copied);
             Inspection found = copied.inspection().orElseThrow();
             if (!claim.keepsLayout()) {
-                found = neighbours.senders.checked(arrival, found, answers);
+                try {
+                    found = neighbours.senders.checked(arrival, found, answers);
+                } catch (UnreadableFileException e) {
+                    return ExaminedFile.stopped(
+                            copied.about(FileDates.ofWaitingForm(contract, arrival.path(), found)),
+                            Optional.of(e.failure(STAGE)),
+                            came);
+                }
             }
             Inspection inspection =
                     FileDates.pinned(contract, arrival, found, answers).pinning(answers, CodeQuestion::hasId);

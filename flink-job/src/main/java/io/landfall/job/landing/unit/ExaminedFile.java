@@ -1,5 +1,6 @@
 package io.landfall.job.landing.unit;
 
+import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -29,7 +30,8 @@ record ExaminedFile(
                 copied,
                 Optional.empty(),
                 failure,
-                new LandCompanions.Kept(kept.isEmpty() ? copied.claimed().companionsSeen() : kept, Map.of()));
+                new LandCompanions.Kept(kept.isEmpty() ? copied.claimed().companionsSeen() : kept,
+ copied.period().map(WaitingPeriod::parameters).orElse(Map.of())));
     }
 
     /**

@@ -29,13 +29,18 @@ public final class ReportRemarks {
         Set<String> keys =
                 source.entries().stream().map(file -> file.entry().file().key()).collect(Collectors.toSet());
         boolean goesByNames = source.hasTime() && source.extent().versions().isEmpty();
+        Set<String> ofOtherDays = source.files().all().stream()
+                .filter(file -> !source.mayAwait(file))
+                .map(file -> file.entry().file().key())
+                .collect(Collectors.toSet());
         CountedFiles chosen = source.files()
                 .counted()
                 .only(
                         version -> goesByNames
                                 ? isChosen.test(version.name())
                                 : keys.contains(version.stored().file().key()),
-                        file -> goesByNames ? isChosen.test(file.name()) : keys.contains(file.key()));
+                        file -> !ofOtherDays.contains(file.key())
+ && (goesByNames ? isChosen.test(file.name()) : keys.contains(file.key())));
         this.source = source;
         this.columns = columns;
         this.remarks = new TotalRemarks(

@@ -1,5 +1,6 @@
 package io.landfall.report.query.source;
 
+import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -198,6 +199,11 @@ public record ReportSource(
     /** Whether the rows of a version may be in any of its figures. */
     public boolean mayShow(Version version) {
         return isChosen(version) && rules().touches(version, comparedDays());
+    }
+
+    /** False for a file that waits with a question, and is known to be about other days. */
+    public boolean mayAwait(SourceFile file) {
+        return WaitingPeriod.mayTouch(file.entry(), days());
     }
 
     public boolean isChosen(Version version) {

@@ -74,12 +74,13 @@ final class SourceTables {
                 .toList();
     }
 
-    /** The days of a file without stored rows are not known, but none arrives before them. */
+    /** The days of most files without stored rows are not known, but none arrives before them. */
     private boolean mayBelong(SourceFile file) {
-        return source.extent()
-                .from()
-                .filter(arrival(file).toLocalDate()::isBefore)
-                .isEmpty();
+        return source.mayAwait(file)
+                && source.extent()
+                        .from()
+                        .filter(arrival(file).toLocalDate()::isBefore)
+                        .isEmpty();
     }
 
     private ZonedDateTime arrival(SourceFile file) {
