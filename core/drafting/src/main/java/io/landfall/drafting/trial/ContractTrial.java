@@ -1,5 +1,6 @@
 package io.landfall.drafting.trial;
 
+import io.landfall.reading.check.FormCells;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
@@ -189,7 +190,7 @@ public record ContractTrial(
                 audit.statement(),
                 landed.parameters(),
                 results,
-                forms.map(filled -> TriedForms.of(contract, landed, filled.result(counts[1]))));
+                forms.map(filled -> TriedForms.of(contract, landed, filled.result(counts[1], FormCells.factorsOf(landed.layout())))));
     }
 
     private static Optional<StoredForms> formsOf(DatasetContract contract) {

@@ -1,5 +1,7 @@
 package io.landfall.history.comparison;
 
+import java.math.BigDecimal;
+import io.landfall.reading.check.FormCells;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -45,10 +47,10 @@ final class StoredBlocks {
 
     private final Hdfs hdfs;
     private final RowShape shape;
-    private final Map<String, List<Part>> arriving = new HashMap<>();
+    private final Map<String, Listed> arriving = new HashMap<>();
     private final Map<String, RowSummary> summaries = new HashMap<>();
     private final Map<String, String> damage = new HashMap<>();
-    private final Recent<String, Map<String, List<Part>>> units;
+    private final Recent<String, Map<String, Listed>> units;
     private final Recent<String, Map<String, List<Block>>> decoded;
     private final SelectedRows selected;
     private final Recent<String, Edges> edges;
@@ -57,6 +59,15 @@ final class StoredBlocks {
 
     private final Map<String, BlockMissingException> lostParts = new HashMap<>();
     private Predicate<Stored> mayBeLost = any -> false;
+
+    /** What the ledger entry of a generation says of its rows. */
+    private record Listed(List<Part> parts, Map<String, BigDecimal> factors) {
+        static final Listed NONE = new Listed(List.of(), Map.of());
+
+        static Listed of(LedgerEntry entry) {
+            return new Listed(entry.parts(Part.Kind.CURATED), FormCells.factorsOf(entry.layout()));
+        }
+    }
 
     StoredBlocks(Hdfs hdfs, RowShape shape, long memory) {
         this.hdfs = hdfs;
@@ -69,7 +80,7 @@ final class StoredBlocks {
 
     void arriving(LedgerEntry entry, Optional<RowSummary> summary) {
         String key = entry.file().key();
-        arriving.put(key, entry.parts(Part.Kind.CURATED));
+        arriving.put(key, Listed.of(entry));
         summary.filter(made -> made.contract().equals(shape.rules().contract().sha256())
                         && made.rows() == entry.rows().stored())
                 .ifPresent(made -> {
@@ -233,10 +244,10 @@ final class StoredBlocks {
 
     private List<Part> parts(Stored stored) throws IOException {
         String key = stored.file().key();
-        List<Part> parts = arriving.get(key);
+        List<Part> parts;
         UnitRef unit = new UnitRef(stored.file().dataset(), stored.unit());
         try {
-            parts = parts == null ? partsOf(unit).getOrDefault(key, List.of()) : parts;
+            parts = listed(stored).parts();
         } catch (UncheckedIOException e) {
             damage.put(key, String.valueOf(e.getMessage()));
             return List.of();
@@ -251,18 +262,31 @@ final class StoredBlocks {
         return parts;
     }
 
-    private Map<String, List<Part>> partsOf(UnitRef unit) throws IOException {
-        Optional<Map<String, List<Part>>> known = units.get(unit.id());
+    /** The {@link FormCells#factors} of a generation that is not damaged. */
+    Map<String, BigDecimal> factors(Stored stored) throws IOException {
+        return listed(stored).factors();
+    }
+
+    private Listed listed(Stored stored) throws IOException {
+        String key = stored.file().key();
+        Listed arrived = arriving.get(key);
+        return arrived != null
+                ? arrived
+                : entriesOf(new UnitRef(stored.file().dataset(), stored.unit())).getOrDefault(key, Listed.NONE);
+    }
+
+    private Map<String, Listed> entriesOf(UnitRef unit) throws IOException {
+        Optional<Map<String, Listed>> known = units.get(unit.id());
         if (known.isPresent()) {
             return known.get();
         }
-        Map<String, List<Part>> parts = new HashMap<>();
+        Map<String, Listed> entries = new HashMap<>();
         for (LedgerEntry entry : hdfs.ledger().entries(unit).orElse(List.of())) {
-            parts.put(entry.file().key(), entry.parts(Part.Kind.CURATED));
+            entries.put(entry.file().key(), Listed.of(entry));
         }
-        if (!parts.isEmpty()) {
-            units.put(unit.id(), parts, (long) BYTES_PER_ENTRY * parts.size());
+        if (!entries.isEmpty()) {
+            units.put(unit.id(), entries, (long) BYTES_PER_ENTRY * entries.size());
         }
-        return parts;
+        return entries;
     }
 }

@@ -67,7 +67,8 @@ public final class StoredForms {
         }
     }
 
-    public List<FormCells> result(long rejected) {
+    /** Takes the {@link FormCells#factors} of the file. */
+    public List<FormCells> result(long rejected, Map<String, BigDecimal> factors) {
         List<FormCells> all = new ArrayList<>();
         forms.forEach((key, lines) -> all.add(new FormCells(
                 Optional.of(key.time())
@@ -75,7 +76,8 @@ public final class StoredForms {
                         .map(Micros::time)
                         .map(YearMonth::from),
                 lines,
-                rejected)));
+                rejected,
+                factors)));
         return all;
     }
 }

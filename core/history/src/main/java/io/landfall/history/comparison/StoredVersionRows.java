@@ -339,7 +339,7 @@ public final class StoredVersionRows implements VersionRows {
     public List<FormCells> forms(Version.Stored stored, RowSet rows, FormFormulas formulas) throws IOException {
         StoredForms forms = new StoredForms(shape, formulas);
         blocks.each(stored, rows, forms::add);
-        return blocks.damage(stored).isPresent() ? List.of() : forms.result(stored.rejected());
+        return blocks.damage(stored).isPresent() ? List.of() : forms.result(stored.rejected(), blocks.factors(stored));
     }
 
     /** The stored rows that have a time and a value of a year to date; none if they can't be read. */

@@ -172,8 +172,9 @@ public final class FormArithmetic {
                 result.written(),
                 result.expected().add(sum(parts)),
                 result.tolerance()
-                        + parts.stream()
-                                .mapToDouble(part -> error(part, digits))
+                        + cells.stream()
+                                .filter(cell -> form.at(cell).isPresent())
+                                .mapToDouble(cell -> form.error(cell, digits))
                                 .sum(),
                 result.isCertain() && cells.stream().allMatch(cell -> isKnown(form, cell)));
     }
@@ -196,7 +197,7 @@ public final class FormArithmetic {
                 && !(hasRejectedNewLines && mayIncludeNewLines(formula));
         return formula.value(inputs).map(expected -> {
             BigDecimal own = written.orElse(BigDecimal.ZERO);
-            double error = error(own, digits);
+            double error = form.error(cell, digits);
             // The spread takes long, and most cells agree without it.
             boolean isClose = own.subtract(expected).abs().doubleValue() <= error;
             return new Result(
@@ -204,22 +205,23 @@ public final class FormArithmetic {
                     cell,
                     written,
                     expected,
-                    isClose ? error : error + spread(formula, inputs, expected),
+                    isClose ? error : error + spread(formula, cell, inputs, expected),
                     isCertain);
         });
     }
 
     /** How far the rounding of its inputs can move the value of a formula. */
-    private static double spread(FormFormula formula, Map<String, BigDecimal> inputs, BigDecimal expected) {
+    private double spread(FormFormula formula, Cell cell, Map<String, BigDecimal> inputs, BigDecimal expected) {
         int digits = usualDigits(inputs.values().stream());
         Map<String, BigDecimal> moved = new HashMap<>(inputs);
         double spread = 0;
         for (Map.Entry<String, BigDecimal> input : inputs.entrySet()) {
+            double error = form.error(formula.cell(input.getKey(), cell), digits);
             double most = 0;
             for (int sign : new int[] {-1, 1}) {
                 moved.put(
                         input.getKey(),
-                        input.getValue().add(BigDecimal.valueOf(sign * error(input.getValue(), digits))));
+                        input.getValue().add(BigDecimal.valueOf(sign * error)));
                 most = Math.max(
                         most,
                         formula.value(moved)
@@ -255,15 +257,15 @@ public final class FormArithmetic {
     private Optional<Result> yearToDate(FormFormula formula, String line, List<FormCells> earlier, boolean areAll) {
         Cell total = new Cell(line, formula.target());
         Cell monthly = new Cell(line, formula.monthly());
-        List<BigDecimal> periods = Stream.concat(Stream.of(form), earlier.stream())
-                .flatMap(each -> each.at(monthly).stream())
+        List<Part> periods = Stream.concat(Stream.of(form), earlier.stream())
+                .flatMap(each -> Part.of(each, monthly))
                 .toList();
         if (periods.isEmpty()) {
             return Optional.empty(); // some lines are only reported for the year to date
         }
         List<FormCells> before = earlier.stream().limit(1).toList();
-        List<BigDecimal> continued = Stream.concat(
-                        form.at(monthly).stream(), before.stream().flatMap(each -> each.at(total).stream()))
+        List<Part> continued = Stream.concat(
+                        Part.of(form, monthly), before.stream().flatMap(each -> Part.of(each, total)))
                 .toList();
         boolean isCertain = isKnown(form, total)
                 && isKnown(form, monthly)
@@ -272,14 +274,21 @@ public final class FormArithmetic {
         return Optional.of(areAll && ofAll.agrees() ? ofAll : asSum(formula, total, continued, isCertain));
     }
 
-    private Result asSum(FormFormula formula, Cell total, List<BigDecimal> parts, boolean isCertain) {
+    /** A figure in the form of one period. */
+    private record Part(FormCells form, Cell cell, BigDecimal figure) {
+        static Stream<Part> of(FormCells form, Cell cell) {
+            return form.at(cell).map(figure -> new Part(form, cell, figure)).stream();
+        }
+    }
+
+    private Result asSum(FormFormula formula, Cell total, List<Part> parts, boolean isCertain) {
         Optional<BigDecimal> written = form.at(total);
-        List<BigDecimal> all = Stream.concat(Stream.of(written.orElse(BigDecimal.ZERO)), parts.stream())
+        List<Part> all = Stream.concat(Stream.of(new Part(form, total, written.orElse(BigDecimal.ZERO))), parts.stream())
                 .toList();
-        int digits = usualDigits(all.stream());
+        int digits = usualDigits(all.stream().map(Part::figure));
         double tolerance =
-                all.stream().mapToDouble(figure -> error(figure, digits)).sum();
-        return new Result(formula, total, written, sum(parts), tolerance, isCertain);
+                all.stream().mapToDouble(part -> part.form.error(part.cell, digits)).sum();
+        return new Result(formula, total, written, sum(parts.stream().map(Part::figure).toList()), tolerance, isCertain);
     }
 
     private static BigDecimal sum(List<BigDecimal> parts) {

@@ -1,5 +1,8 @@
 package io.landfall.reading.check;
 
+import java.util.function.UnaryOperator;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.internal.summary.FormFormula.Cell;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -18,10 +21,27 @@ import java.util.Set;
  * @param month the last one of its period
  * @param lines by their declared names; a new line by its own
  * @param rejected how many rows of its file are rejected
+ * @param factors by column: what the figures of the file were multiplied by, if it has them in another unit
  */
-public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long rejected) {
+public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long rejected, Map<String, BigDecimal> factors) {
     /** Binary fractions are noise behind so many digits. */
     private static final MathContext DIGITS = new MathContext(14);
+
+    /** Of a file that has the units of its contract. */
+    public FormCells(Optional<YearMonth> month, Map<String, Line> lines, long rejected) {
+        this(month, lines, rejected, Map.of());
+    }
+
+    /** The {@link #factors} of a file with a layout. Of several for one column, the largest counts. */
+    public static Map<String, BigDecimal> factorsOf(Optional<TableLayout> layout) {
+        Map<String, BigDecimal> factors = new HashMap<>();
+        for (Table table : layout.map(TableLayout::tables).orElse(List.of())) {
+            table.spellings().forEach((column, spelling) -> spelling.conversion()
+                    .filter(conversion -> conversion.offset().signum() == 0)
+                    .ifPresent(conversion -> factors.merge(column, conversion.factor().divide(conversion.divisor(), DIGITS), BigDecimal::max)));
+        }
+        return Map.copyOf(factors);
+    }
 
     /**
      * One line.
@@ -61,5 +81,22 @@ public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long
     /** The same with 0 for an empty cell. */
     public double number(String line, String column) {
         return at(line, column).map(BigDecimal::doubleValue).orElse(0.0);
+    }
+
+    /**
+     * How much rounding may have changed a cell that has at least so many decimals. A converted figure was rounded as the sender
+     * wrote it, with the decimals of its column: 94.7 thousand may be off by 50.
+     */
+    double error(Cell cell, int digits) {
+        BigDecimal figure = at(cell).orElse(BigDecimal.ZERO);
+        BigDecimal factor = factors.get(cell.column());
+        if (factor == null) {
+            return FormArithmetic.error(figure, digits);
+        }
+        UnaryOperator<BigDecimal> written = value -> value.divide(factor, DIGITS).stripTrailingZeros();
+        int usual = FormArithmetic.usualDigits(lines.keySet().stream()
+                .flatMap(line -> at(line, cell.column()).stream())
+                .map(written));
+        return FormArithmetic.error(written.apply(figure), usual) * factor.abs().doubleValue();
     }
 }

@@ -106,6 +106,35 @@ class FormSectionChecksTest {
         return checked(form(1, text, 0));
     }
 
+    /** A form that was written in thousands with one decimal. */
+    private static FormCells inThousands(int month, String text) {
+        BigDecimal factor = BigDecimal.valueOf(1000);
+        FormCells plain = form(month, text, 0);
+        return new FormCells(plain.month(), plain.lines(), 0, Map.of("pay", factor, "so_far", factor));
+    }
+
+    @Test
+    void aConvertedFigureMayBeOffByHalfOfTheLastDigitThatItsSenderWrote() {
+        FormCells january = form(1, "Office: pay=10449 so_far=10449", 0);
+        // The true figures are 20,349 and 30,798.
+        String february = "Office: pay=20300 so_far=30800";
+        FormCells march = form(3, "Office: pay=5001 so_far=35799", 0);
+
+        assertThat(checked(january, inThousands(2, february))).endsWith("| HOLDS");
+        assertThat(checked(inThousands(2, february), march)).endsWith("| HOLDS");
+        assertThat(checked(january, form(2, february, 0))).contains("has 30,800, but the periods");
+        assertThat(checked(january, inThousands(2, february.replace("30800", "30900"))))
+                .contains("has 30,900, but the periods");
+    }
+
+    @Test
+    void aConvertedTotalMayDifferByTheRoundingOfItsParts() {
+        String text = "All: pay=30800\nOffice: pay=10400\nWorks: pay=20300";
+
+        assertThat(checked(inThousands(1, text))).startsWith("HOLDS");
+        assertThat(checked(inThousands(1, text.replace("30800", "30900")))).contains("but its parts give 30,700");
+    }
+
     @Test
     void aFormulaAppliesOnlyWhereASectionHasAllItsCells() {
         assertThat(checked(RIGHT)).isEqualTo("HOLDS | HOLDS");
