@@ -2,6 +2,11 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.total.WaitingPeriod;
+import io.landfall.contract.internal.total.Days;
+import java.time.YearMonth;
+import java.time.LocalDate;
+import java.util.stream.IntStream;
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
@@ -121,6 +126,26 @@ class FormVersionsTest {
         assertThat(forms.history().state().counting())
                 .hasSize(4)
                 .noneMatch(version -> version.stored().unusual());
+    }
+
+    @Test
+    void aWaitingFormHasThePeriodOfItsTitleAndOfItsName() throws Exception {
+        String lines = "Costs;1;150/Wages, net;2;100/Rent;4;20/Fuel;3;30";
+        send("North", "May", lines);
+        assertThat(monthsOf(waiting().get(0))).containsExactly(5);
+        answer(question(), "refuse");
+
+        String stale = "Depot: South\nPeriod: May 2026\n\nitem;code;fact\n%s\nTrips;9;7\n";
+        forms.send("South June 2026.csv", stale.formatted(lines.replace('/', '\n')).getBytes(StandardCharsets.UTF_8));
+        assertThat(monthsOf(waiting().get(0))).containsExactly(5, 6);
+    }
+
+    private static List<Integer> monthsOf(LedgerEntry entry) {
+        return IntStream.rangeClosed(1, 12)
+                .filter(month -> WaitingPeriod.mayTouch(
+                        entry, new Days(LocalDate.of(2026, month, 1), YearMonth.of(2026, month).atEndOfMonth())))
+                .boxed()
+                .toList();
     }
 
     @Test

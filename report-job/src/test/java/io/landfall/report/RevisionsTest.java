@@ -2,6 +2,9 @@ package io.landfall.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.total.WaitingPeriod;
+import io.landfall.contract.internal.total.Days;
+import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
@@ -108,6 +111,39 @@ class RevisionsTest {
         assertThat(document(second)).hasFileName("Stock (2).docx");
         assertThat(second.report().revision()).as("in the event").isEqualTo(2);
         assertThat(DocumentTexts.docx(document(first))).containsExactly("Quantity 21");
+    }
+
+    @Test
+    void aWaitingFormOfAnotherPeriodIsNotMissed() throws IOException {
+        TestWarehouse.form(
+                folder.resolve("forms/own"),
+                "{title: Stock, columns: {time: {type: time}}}",
+                "SELECT concat_ws(' ', collect_list(remark)) AS number FROM warnings");
+        history.apply(TestHistory.contract("additions").replace("{time: ordered}", "{time: booked}"));
+        history.ask("april.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 4, 1), LocalDate.of(2026, 4, 30))));
+        history.ask("late.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31))));
+        history.ask("undated.csv", Map.of());
+
+        assertThat(DocumentTexts.docx(document(report(1, 0))))
+                .noneMatch(text -> text.contains("april.csv"))
+                .filteredOn(text -> text.contains("late.csv") && text.contains("undated.csv"))
+                .as("the warnings, and the remark on the total")
+                .hasSize(2);
+    }
+
+    @Test
+    void aFormNamesADraftInPlaceOfItsRevision() throws IOException {
+        TestWarehouse.form(
+                folder.resolve("forms/own"),
+                "{title: Stock, columns: {time: {type: time}}}",
+                "SELECT revision_text AS number FROM report");
+        Path draft = document(report(1, 0, PeriodCommands.PREFIX));
+        assertThat(DocumentTexts.docx(draft)).containsExactly("draft");
+        assertThat(document(report(1, 2))).hasSameBinaryContentAs(draft);
+
+        history.close("2026-03");
+        assertThat(DocumentTexts.docx(document(report(1, 0, PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED))))
+                .startsWith("revision 1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.landfall.report;
 
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.CalendarPeriod;
@@ -173,6 +174,34 @@ final class TestHistory {
                                 false)),
                         new Effect(List.of(effect)))));
         return version;
+    }
+
+    /** Adds a file that arrives after all others, and waits with a question. */
+    void ask(String name, Map<String, String> parameters) throws IOException {
+        FileRef file = TestWarehouse.file(dataset, name, 1);
+        Message text = Message.text("Is it so?");
+        Question question = new Question(
+                Question.Kind.UNUSUAL, "", "0", text, List.of(new Question.Choice("keep", text), new Question.Choice(Question.REFUSE, text)));
+        LedgerEntry entry = LedgerEntry.of(UnitRef.of(file), file)
+                .contract(contract.version(), contract.sha256())
+                .time(LedgerEntry.SEALED, Instant.parse("2027-01-01T00:00:00Z"))
+                .companions(List.of(), parameters)
+                .failed(new LedgerEntry.Failure("landing", Question.REASON, text.english(), text, Optional.of(question)))
+                .build();
+        warehouse.write(entry);
+        number++;
+        write(
+                HistoryLayout.change(dataset, number),
+                Json.bytes(new Change(
+                        number,
+                        new Change.Cause(Change.Kind.ARRIVAL, "", now, "", Message.NONE, 0),
+                        contract.sha256(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(new Place(file, entry.unit(), Place.Outcome.ASKS, "", false)),
+                        Effect.NONE)));
     }
 
     /** Closes a period, a day after the last change. */

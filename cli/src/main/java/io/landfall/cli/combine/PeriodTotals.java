@@ -1,5 +1,10 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.dataset.ContractKeys;
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
@@ -23,11 +28,13 @@ import java.util.stream.Stream;
 /**
  * A grid of totals, by columns. Each has a title, its cells and a total. A cell is a text, or a {@link BigDecimal} with the digits
  * that are shown.
+ *
+ * @param section the name of its section of a form; otherwise empty
  */
-record PeriodTotals(List<List<Object>> columns) {
+record PeriodTotals(String section, List<List<Object>> columns) {
     private static final int MAX_TITLE_LENGTH = 30;
 
-    /** One grid with a line for each month; for a fixed form, grids of its lines for all months and for each. */
+    /** One grid with a line for each month; for a fixed form, a grid of the lines of each section, for all months and for each. */
     static List<PeriodTotals> of(Table table, int maxFigures) {
         if (TotalRules.of(table.contract()).form().isPresent()
                 && !table.figures().isEmpty()) {
@@ -45,22 +52,22 @@ record PeriodTotals(List<List<Object>> columns) {
         table.figures().stream()
                 .limit(maxFigures)
                 .forEach(figure -> columns.add(column(table.contract(), figure, months)));
-        return List.of(new PeriodTotals(columns));
+        return List.of(new PeriodTotals("", columns));
     }
 
     private static List<PeriodTotals> ofForm(Table table) {
         List<String> months = List.copyOf(table.months().keySet());
         List<PeriodTotals> grids = new ArrayList<>();
         if (months.size() > 1) {
-            grids.add(ofLines(table, "All months", any -> true));
+            grids.addAll(ofLines(table, "All months", any -> true));
         }
         for (String month : months) {
-            grids.add(ofLines(table, month, month::equals));
+            grids.addAll(ofLines(table, month, month::equals));
         }
         return grids;
     }
 
-    private static PeriodTotals ofLines(Table table, String period, Predicate<String> isInPeriod) {
+    private static List<PeriodTotals> ofLines(Table table, String period, Predicate<String> isInPeriod) {
         TotalRules rules = TotalRules.of(table.contract());
         List<String> lines =
                 rules
@@ -70,8 +77,6 @@ record PeriodTotals(List<List<Object>> columns) {
                         .stream()
                         .map(line -> line.get(0))
                         .toList();
-        List<List<Object>> columns = new ArrayList<>();
-        columns.add(column(period, lines.stream(), ""));
         Map<List<String>, BigDecimal> totals = new HashMap<>();
         Map<List<String>, BigDecimal> sums = new HashMap<>();
         for (Figure figure : table.figures()) {
@@ -82,17 +87,48 @@ record PeriodTotals(List<List<Object>> columns) {
             figure.during(rules, isInPeriod, Total::undivided).ifPresent(sum -> sums.put(cell, sum));
         }
         FormFormulas formulas = FormFormulas.of(table.contract());
-        for (String name : formulas.columns()) {
-            columns.add(column(
-                    UntrustedText.line(formulas.title(name), MAX_TITLE_LENGTH),
-                    lines.stream()
-                            .map(line -> formulas.shown(
-                                            line, name, in(PeriodMeans.takesSums(formulas, line, name) ? sums : totals))
-                                    .map(total -> number(total, total.scale()))
-                                    .orElse("–")),
-                    ""));
+        BiFunction<String, String, Optional<BigDecimal>> shown = (line, name) ->
+                formulas.shown(line, name, in(PeriodMeans.takesSums(formulas, line, name) ? sums : totals));
+        FormSections sections = table.contract().get(ContractKeys.FORM_SECTIONS);
+        return formulas.columns().stream()
+                .collect(Collectors.groupingBy(sections::ofColumn, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(section -> {
+                    List<String> names = section.getValue();
+                    // A line that no section declares stands where it has figures.
+                    List<String> own = lines.stream()
+                            .filter(line -> section.getKey().filter(known -> known.hasLine(line)).isPresent()
+                                    || sections.all().isEmpty()
+                                    || names.stream().anyMatch(name -> shown.apply(line, name).isPresent()))
+                            .toList();
+                    return ofSection(period, section.getKey(), own, names, formulas, shown);
+                })
+                .toList();
+    }
+
+    private static PeriodTotals ofSection(
+            String period,
+            Optional<FormSection> section,
+            List<String> lines,
+            List<String> names,
+            FormFormulas formulas,
+            BiFunction<String, String, Optional<BigDecimal>> shown) {
+        List<List<Object>> columns = new ArrayList<>();
+        columns.add(column(period, lines.stream(), ""));
+        for (String name : names) {
+            List<Optional<BigDecimal>> figures = lines.stream().map(line -> shown.apply(line, name)).toList();
+            columns.add(column(UntrustedText.line(formulas.title(name), MAX_TITLE_LENGTH), cells(figures), ""));
         }
-        return new PeriodTotals(columns);
+        return new PeriodTotals(section.map(FormSection::name).orElse(""), columns);
+    }
+
+    /** Whole figures have no decimals. Among amounts with cents, 7.5 is 7.50. */
+    private static Stream<Object> cells(List<Optional<BigDecimal>> figures) {
+        boolean hasCents = figures.stream().flatMap(Optional::stream).anyMatch(figure -> figure.scale() == 2);
+        return figures.stream()
+                .map(cell -> cell.map(figure -> number(figure, hasCents && figure.scale() == 1 ? 2 : figure.scale()))
+                        .orElse("–"));
     }
 
     private static BiFunction<String, String, Optional<BigDecimal>> in(Map<List<String>, BigDecimal> cells) {

@@ -157,6 +157,9 @@ final class Summary {
     }
 
     private void printAligned(PeriodTotals grid) {
+        if (!grid.section().isEmpty()) {
+            terminal.say("  " + terminal.strong(Terminal.plain(grid.section())));
+        }
         List<List<String>> columns = grid.columns().stream()
                 .map(column -> column.stream().map(Summary::text).toList())
                 .toList();
@@ -168,7 +171,7 @@ final class Summary {
                         .repeat(column.stream().mapToInt(String::length).max().orElse(0) - cell.length());
                 line.append(line.isEmpty() ? "  " + cell + space : "   " + space + cell);
             }
-            String text = line.toString();
+            String text = line.toString().stripTrailing();
             terminal.say(row == 0 ? terminal.dim(text) : row == grid.height() - 1 ? terminal.strong(text) : text);
         }
     }

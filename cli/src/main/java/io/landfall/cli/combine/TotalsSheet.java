@@ -73,6 +73,9 @@ final class TotalsSheet {
 
     private void add(PeriodTotals grid) {
         add(Line.Style.PLAIN, "");
+        if (!grid.section().isEmpty()) {
+            add(Line.Style.BOLD, grid.section());
+        }
         lines.add(new Line(Line.Style.HEADER, grid.line(0)));
         for (int i = 1; i < grid.height(); i++) {
             lines.add(new Line(i == grid.height() - 1 ? Line.Style.BOLD : Line.Style.PLAIN, grid.line(i)));

@@ -2,6 +2,12 @@ package io.landfall.cli.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.Row;
+import org.apache.poi.ss.usermodel.Sheet;
+import java.io.OutputStream;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import java.util.List;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.TryCommand;
@@ -53,6 +59,66 @@ class CheckedFormsTest {
                 .doesNotContain("it needs the form");
         assertThat(tried("in/d.csv", "in/a.csv", "--json"))
                 .contains("\"year-to-date\",\"state\":\"not-checked\",\"detail\":\"it needs the form for January 2026");
+    }
+
+    @Test
+    void showsEachSectionWithItsOwnColumnsAndNamesASenderWhoJoinsLater() throws IOException {
+        sections("East", "January", 1, 1203.5, 40);
+        sections("East", "February", 1, 1310, 47);
+        sections("West", "February", 3, 2950, 25);
+
+        combine(0, "in", "--out", "all.csv", "--yes");
+
+        List<String> lines = out.toString(StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.strip().replaceAll(" {2,}", "|"))
+                .toList();
+        assertThat(lines)
+                .containsSequence(
+                        "Section 1. Costs",
+                        "All months|Planned|Paid",
+                        "Wages, 10|6,000|5,463.50",
+                        "Fuel, 11|2,250|2,086.25",
+                        "Rent, 12|4,150|4,055",
+                        "",
+                        "Section 2. Staff",
+                        "All months|People|Women",
+                        "Headcount at the start of the month, 20|65|44")
+                .anyMatch(line -> line.endsWith("whose first form is later: West (2026-02-01)."));
+    }
+
+    private void sections(String depot, String month, int size, double wages, int people) throws IOException {
+        List<List<?>> rows = List.of(
+List.of("Depot: " + depot),
+List.of("Period: " + month + " 2026"),
+List.of(),
+List.of("Section 1. Costs"),
+List.of("Indicator", "Line code", "Planned", "Paid"),
+List.of("Wages", "10", 1200 * size, wages),
+List.of("Fuel", "11", 450 * size, 417.25 * size),
+List.of("Rent", "12", 830 * size, 811 * size),
+List.of(),
+List.of("Section 2. Staff"),
+List.of("Indicator", "Line code", "People", "Women"),
+List.of("Headcount at the start of the month", "20", people, 11 * size),
+List.of("Hired", "21", 7 * size, 3 * size),
+List.of("Headcount at the end of the month", "22", people + 7 * size, 14 * size));
+        Path file = Files.createDirectories(root.resolve("in")).resolve(depot + " " + month + ".xlsx");
+        try (XSSFWorkbook book = new XSSFWorkbook(); OutputStream written = Files.newOutputStream(file)) {
+            Sheet sheet = book.createSheet("Form");
+            for (int at = 0; at < rows.size(); at++) {
+                Row row = sheet.createRow(at);
+                for (Object value : rows.get(at)) {
+                    Cell cell = row.createCell(row.getPhysicalNumberOfCells());
+                    if (value instanceof Number number) {
+                        cell.setCellValue(number.doubleValue());
+                    } else {
+                        cell.setCellValue(value.toString());
+                    }
+                }
+            }
+            book.write(written);
+        }
     }
 
     private void file(String name, String content) throws IOException {

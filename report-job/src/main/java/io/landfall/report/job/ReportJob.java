@@ -366,7 +366,8 @@ public final class ReportJob implements AutoCloseable {
                 request.extent()
                         .closed(basis.original()
                                 .map(PeriodRevisions.Revision::closed)
-                                .orElse(PeriodCommands.isOfClosedPeriod(request.command()))),
+                                .orElse(PeriodCommands.isOfClosedPeriod(request.command())))
+.draft(basis.original().map(PeriodRevisions.Revision::isDraft).orElse(PeriodCommands.isDraft(request.command()))),
                 form.file().language().isEmpty()
                         ? contract.report().flatMap(ReportBinding::language).orElse(language)
                         : form.file().language());

@@ -357,7 +357,8 @@ final class ReportTables {
         Provenance made = source.provenance();
         return table(
                 "dataset STRING, title STRING, contract_version STRING, form STRING, form_version STRING,"
-                        + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE, change_number BIGINT",
+                        + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE, change_number BIGINT,"
+ + " revision_text STRING",
                 List.of(RowFactory.create(
                         source.contract().dataset(),
                         source.title(),
@@ -374,7 +375,14 @@ final class ReportTables {
                         source.language(),
                         days.isEmpty() ? null : days.get(0),
                         days.isEmpty() ? null : days.get(1),
-                        made.change().orElse(null))));
+                        made.change().orElse(null),
+                        revisionInWords().in(source.language()))));
+    }
+
+    private Message revisionInWords() {
+        return source.extent().isDraft()
+                ? Message.of("form.draft-text")
+                : Message.of("form.revision-text").with("revision", source.extent().revision());
     }
 
     /** The first and the last day that it covers; empty if there is nothing. */

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param revision from 1; one more each time that it is made again because a file changed
  * @param versions the ids of the only versions that it reads, whatever their names are now; empty: the names choose
  * @param isClosed whether it is a revision of a closed period
+ * @param isDraft whether it follows the changes of an open period, so that its revision is not shown
  */
 public record Extent(
         Optional<LocalDate> from,
@@ -30,7 +31,8 @@ public record Extent(
         Optional<String> files,
         int revision,
         Set<String> versions,
-        boolean isClosed) {
+        boolean isClosed,
+        boolean isDraft) {
     /** Everything. */
     public static final Extent ALL = new Extent(Optional.empty(), Optional.empty(), Optional.empty(), 1);
 
@@ -42,14 +44,14 @@ public record Extent(
         }
     }
 
-    /** Of no closed period. */
+    /** Of no closed period, and no draft. */
     public Extent(
             Optional<LocalDate> from,
             Optional<LocalDate> to,
             Optional<String> files,
             int revision,
             Set<String> versions) {
-        this(from, to, files, revision, versions, false);
+        this(from, to, files, revision, versions, false, false);
     }
 
     /** Chooses files by their names. */
@@ -58,7 +60,15 @@ public record Extent(
     }
 
     public Extent closed(boolean closed) {
-        return new Extent(from, to, files, revision, versions, closed);
+        return new Extent(from, to, files, revision, versions, closed, isDraft);
+    }
+
+    public Extent draft(boolean draft) {
+        return new Extent(from, to, files, revision, versions, isClosed, draft);
+    }
+
+    Extent revised(int number) {
+        return new Extent(from, to, files, number, versions, isClosed, isDraft);
     }
 
     /**

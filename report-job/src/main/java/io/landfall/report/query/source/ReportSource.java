@@ -83,7 +83,7 @@ public record ReportSource(
                 contract,
                 binding,
                 files,
-                new Extent(extent.from(), extent.to(), extent.files(), revision, extent.versions(), extent.isClosed()),
+                extent.revised(revision),
                 language,
                 texts);
     }
