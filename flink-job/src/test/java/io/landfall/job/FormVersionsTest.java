@@ -2,16 +2,13 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.total.WaitingPeriod;
-import io.landfall.contract.internal.total.Days;
-import java.time.YearMonth;
-import java.time.LocalDate;
-import java.util.stream.IntStream;
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.reading.Question;
@@ -19,7 +16,10 @@ import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,14 +136,18 @@ class FormVersionsTest {
         answer(question(), "refuse");
 
         String stale = "Depot: South\nPeriod: May 2026\n\nitem;code;fact\n%s\nTrips;9;7\n";
-        forms.send("South June 2026.csv", stale.formatted(lines.replace('/', '\n')).getBytes(StandardCharsets.UTF_8));
+        forms.send(
+                "South June 2026.csv", stale.formatted(lines.replace('/', '\n')).getBytes(StandardCharsets.UTF_8));
         assertThat(monthsOf(waiting().get(0))).containsExactly(5, 6);
     }
 
     private static List<Integer> monthsOf(LedgerEntry entry) {
         return IntStream.rangeClosed(1, 12)
                 .filter(month -> WaitingPeriod.mayTouch(
-                        entry, new Days(LocalDate.of(2026, month, 1), YearMonth.of(2026, month).atEndOfMonth())))
+                        entry,
+                        new Days(
+                                LocalDate.of(2026, month, 1),
+                                YearMonth.of(2026, month).atEndOfMonth())))
                 .boxed()
                 .toList();
     }

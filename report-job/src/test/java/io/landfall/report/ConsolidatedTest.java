@@ -120,7 +120,9 @@ class ConsolidatedTest {
                         "Hired|15|–",
                         "End|135|–",
                         "The figures are incomplete or in doubt: see the sheet «Notes».");
-        assertThat(TestSheets.lines(report, NOTES)).containsOnlyOnce(remark).noneMatch(note -> note.contains("closing"));
+        assertThat(TestSheets.lines(report, NOTES))
+                .containsOnlyOnce(remark)
+                .noneMatch(note -> note.contains("closing"));
         assertThat(TestSheets.lines(report("board"), 1)).containsOnlyOnce(remark);
     }
 

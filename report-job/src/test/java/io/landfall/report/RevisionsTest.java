@@ -2,9 +2,6 @@ package io.landfall.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.total.WaitingPeriod;
-import io.landfall.contract.internal.total.Days;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
@@ -13,6 +10,8 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.json.Json;
 import io.landfall.report.job.ReportJob;
 import io.landfall.report.job.ReportOutcome;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,8 +120,10 @@ class RevisionsTest {
                 "{title: Stock, columns: {time: {type: time}}}",
                 "SELECT concat_ws(' ', collect_list(remark)) AS number FROM warnings");
         history.apply(TestHistory.contract("additions").replace("{time: ordered}", "{time: booked}"));
-        history.ask("april.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 4, 1), LocalDate.of(2026, 4, 30))));
-        history.ask("late.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31))));
+        history.ask(
+                "april.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 4, 1), LocalDate.of(2026, 4, 30))));
+        history.ask(
+                "late.csv", WaitingPeriod.parameters(new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31))));
         history.ask("undated.csv", Map.of());
 
         assertThat(DocumentTexts.docx(document(report(1, 0))))

@@ -1,6 +1,5 @@
 package io.landfall.report;
 
-import io.landfall.contract.reading.Question;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.CalendarPeriod;
@@ -24,6 +23,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,12 +181,17 @@ final class TestHistory {
         FileRef file = TestWarehouse.file(dataset, name, 1);
         Message text = Message.text("Is it so?");
         Question question = new Question(
-                Question.Kind.UNUSUAL, "", "0", text, List.of(new Question.Choice("keep", text), new Question.Choice(Question.REFUSE, text)));
+                Question.Kind.UNUSUAL,
+                "",
+                "0",
+                text,
+                List.of(new Question.Choice("keep", text), new Question.Choice(Question.REFUSE, text)));
         LedgerEntry entry = LedgerEntry.of(UnitRef.of(file), file)
                 .contract(contract.version(), contract.sha256())
                 .time(LedgerEntry.SEALED, Instant.parse("2027-01-01T00:00:00Z"))
                 .companions(List.of(), parameters)
-                .failed(new LedgerEntry.Failure("landing", Question.REASON, text.english(), text, Optional.of(question)))
+                .failed(new LedgerEntry.Failure(
+                        "landing", Question.REASON, text.english(), text, Optional.of(question)))
                 .build();
         warehouse.write(entry);
         number++;

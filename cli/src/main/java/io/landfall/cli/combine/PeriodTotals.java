@@ -1,12 +1,10 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.internal.summary.FormSections;
-import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.dataset.ContractKeys;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.PeriodMeans;
@@ -18,11 +16,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,9 +98,13 @@ record PeriodTotals(String section, List<List<Object>> columns) {
                     List<String> names = section.getValue();
                     // A line that no section declares stands where it has figures.
                     List<String> own = lines.stream()
-                            .filter(line -> section.getKey().filter(known -> known.hasLine(line)).isPresent()
+                            .filter(line -> section.getKey()
+                                            .filter(known -> known.hasLine(line))
+                                            .isPresent()
                                     || sections.all().isEmpty()
-                                    || names.stream().anyMatch(name -> shown.apply(line, name).isPresent()))
+                                    || names.stream()
+                                            .anyMatch(name ->
+                                                    shown.apply(line, name).isPresent()))
                             .toList();
                     return ofSection(period, section.getKey(), own, names, formulas, shown);
                 })
@@ -117,7 +121,8 @@ record PeriodTotals(String section, List<List<Object>> columns) {
         List<List<Object>> columns = new ArrayList<>();
         columns.add(column(period, lines.stream(), ""));
         for (String name : names) {
-            List<Optional<BigDecimal>> figures = lines.stream().map(line -> shown.apply(line, name)).toList();
+            List<Optional<BigDecimal>> figures =
+                    lines.stream().map(line -> shown.apply(line, name)).toList();
             columns.add(column(UntrustedText.line(formulas.title(name), MAX_TITLE_LENGTH), cells(figures), ""));
         }
         return new PeriodTotals(section.map(FormSection::name).orElse(""), columns);

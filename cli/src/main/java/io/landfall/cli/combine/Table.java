@@ -1,8 +1,8 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.message.Message;
 import io.landfall.history.comparison.Figure;
 import io.landfall.reading.check.UnstoredRows.Held;
 import io.landfall.rows.export.JoinRejects;

@@ -1,10 +1,9 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.internal.total.Days;
-import io.landfall.totals.remark.BalanceDates;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.drafting.value.AmountHeaders;
@@ -17,6 +16,7 @@ import io.landfall.rows.export.JoinParts;
 import io.landfall.rows.export.JoinRejects;
 import io.landfall.rows.export.JoinedColumn;
 import io.landfall.rows.export.JoinedRows;
+import io.landfall.totals.remark.BalanceDates;
 import io.landfall.totals.table.Heading;
 import io.landfall.totals.table.RowWriter;
 import io.landfall.totals.table.RowsCsv;

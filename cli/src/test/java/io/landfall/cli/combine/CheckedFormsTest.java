@@ -2,12 +2,6 @@ package io.landfall.cli.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.poi.ss.usermodel.Cell;
-import org.apache.poi.ss.usermodel.Row;
-import org.apache.poi.ss.usermodel.Sheet;
-import java.io.OutputStream;
-import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import java.util.List;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.TryCommand;
@@ -15,12 +9,18 @@ import io.landfall.deployer.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.Row;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,22 +89,23 @@ class CheckedFormsTest {
 
     private void sections(String depot, String month, int size, double wages, int people) throws IOException {
         List<List<?>> rows = List.of(
-List.of("Depot: " + depot),
-List.of("Period: " + month + " 2026"),
-List.of(),
-List.of("Section 1. Costs"),
-List.of("Indicator", "Line code", "Planned", "Paid"),
-List.of("Wages", "10", 1200 * size, wages),
-List.of("Fuel", "11", 450 * size, 417.25 * size),
-List.of("Rent", "12", 830 * size, 811 * size),
-List.of(),
-List.of("Section 2. Staff"),
-List.of("Indicator", "Line code", "People", "Women"),
-List.of("Headcount at the start of the month", "20", people, 11 * size),
-List.of("Hired", "21", 7 * size, 3 * size),
-List.of("Headcount at the end of the month", "22", people + 7 * size, 14 * size));
+                List.of("Depot: " + depot),
+                List.of("Period: " + month + " 2026"),
+                List.of(),
+                List.of("Section 1. Costs"),
+                List.of("Indicator", "Line code", "Planned", "Paid"),
+                List.of("Wages", "10", 1200 * size, wages),
+                List.of("Fuel", "11", 450 * size, 417.25 * size),
+                List.of("Rent", "12", 830 * size, 811 * size),
+                List.of(),
+                List.of("Section 2. Staff"),
+                List.of("Indicator", "Line code", "People", "Women"),
+                List.of("Headcount at the start of the month", "20", people, 11 * size),
+                List.of("Hired", "21", 7 * size, 3 * size),
+                List.of("Headcount at the end of the month", "22", people + 7 * size, 14 * size));
         Path file = Files.createDirectories(root.resolve("in")).resolve(depot + " " + month + ".xlsx");
-        try (XSSFWorkbook book = new XSSFWorkbook(); OutputStream written = Files.newOutputStream(file)) {
+        try (XSSFWorkbook book = new XSSFWorkbook();
+                OutputStream written = Files.newOutputStream(file)) {
             Sheet sheet = book.createSheet("Form");
             for (int at = 0; at < rows.size(); at++) {
                 Row row = sheet.createRow(at);

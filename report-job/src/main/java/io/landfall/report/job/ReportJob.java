@@ -367,7 +367,9 @@ public final class ReportJob implements AutoCloseable {
                         .closed(basis.original()
                                 .map(PeriodRevisions.Revision::closed)
                                 .orElse(PeriodCommands.isOfClosedPeriod(request.command())))
-.draft(basis.original().map(PeriodRevisions.Revision::isDraft).orElse(PeriodCommands.isDraft(request.command()))),
+                        .draft(basis.original()
+                                .map(PeriodRevisions.Revision::isDraft)
+                                .orElse(PeriodCommands.isDraft(request.command()))),
                 form.file().language().isEmpty()
                         ? contract.report().flatMap(ReportBinding::language).orElse(language)
                         : form.file().language());

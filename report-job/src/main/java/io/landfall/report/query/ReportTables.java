@@ -358,7 +358,7 @@ final class ReportTables {
         return table(
                 "dataset STRING, title STRING, contract_version STRING, form STRING, form_version STRING,"
                         + " data_version STRING, revision INT, language STRING, from_day DATE, to_day DATE, change_number BIGINT,"
- + " revision_text STRING",
+                        + " revision_text STRING",
                 List.of(RowFactory.create(
                         source.contract().dataset(),
                         source.title(),
@@ -382,7 +382,8 @@ final class ReportTables {
     private Message revisionInWords() {
         return source.extent().isDraft()
                 ? Message.of("form.draft-text")
-                : Message.of("form.revision-text").with("revision", source.extent().revision());
+                : Message.of("form.revision-text")
+                        .with("revision", source.extent().revision());
     }
 
     /** The first and the last day that it covers; empty if there is nothing. */

@@ -30,7 +30,8 @@ public final class SenderRemarks {
     /** On the total of a sender, or of all, in some days. */
     public List<Message> on(Optional<String> sender, Days days) {
         // Only these may have a remark in some days, and none in all.
-        boolean hasDatedTotals = all.rules().isSnapshots() || (sender.isEmpty() && all.rules().form().isPresent());
+        boolean hasDatedTotals = all.rules().isSnapshots()
+                || (sender.isEmpty() && all.rules().form().isPresent());
         return all().isEmpty() && !hasDatedTotals ? List.of() : find(sender, days);
     }
 

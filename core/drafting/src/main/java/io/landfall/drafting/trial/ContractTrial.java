@@ -1,6 +1,5 @@
 package io.landfall.drafting.trial;
 
-import io.landfall.reading.check.FormCells;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
@@ -17,6 +16,7 @@ import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.history.comparison.StoredForms;
 import io.landfall.reading.check.FileChecks;
+import io.landfall.reading.check.FormCells;
 import io.landfall.reading.check.FormChecks;
 import io.landfall.reading.check.UnstoredRows;
 import io.landfall.reading.date.Arrival;
@@ -190,7 +190,8 @@ public record ContractTrial(
                 audit.statement(),
                 landed.parameters(),
                 results,
-                forms.map(filled -> TriedForms.of(contract, landed, filled.result(counts[1], FormCells.factorsOf(landed.layout())))));
+                forms.map(filled -> TriedForms.of(
+                        contract, landed, filled.result(counts[1], FormCells.factorsOf(landed.layout())))));
     }
 
     private static Optional<StoredForms> formsOf(DatasetContract contract) {

@@ -1,7 +1,5 @@
 package io.landfall.history.comparison;
 
-import java.math.BigDecimal;
-import io.landfall.reading.check.FormCells;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -9,6 +7,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.reading.check.FormCells;
 import io.landfall.rows.hdfs.BlockMissingException;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.stored.Block;
@@ -22,6 +21,7 @@ import io.landfall.rows.stored.SelectedRows;
 import io.landfall.rows.stored.SummariseRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -219,9 +219,7 @@ public final class FormArithmetic {
             double error = form.error(formula.cell(input.getKey(), cell), digits);
             double most = 0;
             for (int sign : new int[] {-1, 1}) {
-                moved.put(
-                        input.getKey(),
-                        input.getValue().add(BigDecimal.valueOf(sign * error)));
+                moved.put(input.getKey(), input.getValue().add(BigDecimal.valueOf(sign * error)));
                 most = Math.max(
                         most,
                         formula.value(moved)
@@ -283,12 +281,15 @@ public final class FormArithmetic {
 
     private Result asSum(FormFormula formula, Cell total, List<Part> parts, boolean isCertain) {
         Optional<BigDecimal> written = form.at(total);
-        List<Part> all = Stream.concat(Stream.of(new Part(form, total, written.orElse(BigDecimal.ZERO))), parts.stream())
+        List<Part> all = Stream.concat(
+                        Stream.of(new Part(form, total, written.orElse(BigDecimal.ZERO))), parts.stream())
                 .toList();
         int digits = usualDigits(all.stream().map(Part::figure));
-        double tolerance =
-                all.stream().mapToDouble(part -> part.form.error(part.cell, digits)).sum();
-        return new Result(formula, total, written, sum(parts.stream().map(Part::figure).toList()), tolerance, isCertain);
+        double tolerance = all.stream()
+                .mapToDouble(part -> part.form.error(part.cell, digits))
+                .sum();
+        return new Result(
+                formula, total, written, sum(parts.stream().map(Part::figure).toList()), tolerance, isCertain);
     }
 
     private static BigDecimal sum(List<BigDecimal> parts) {

@@ -1,9 +1,8 @@
 package io.landfall.reading.check;
 
-import java.util.function.UnaryOperator;
+import io.landfall.contract.internal.summary.FormFormula.Cell;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.contract.internal.summary.FormFormula.Cell;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.YearMonth;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The figures of one filled form, with all its sections.
@@ -23,7 +23,8 @@ import java.util.Set;
  * @param rejected how many rows of its file are rejected
  * @param factors by column: what the figures of the file were multiplied by, if it has them in another unit
  */
-public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long rejected, Map<String, BigDecimal> factors) {
+public record FormCells(
+        Optional<YearMonth> month, Map<String, Line> lines, long rejected, Map<String, BigDecimal> factors) {
     /** Binary fractions are noise behind so many digits. */
     private static final MathContext DIGITS = new MathContext(14);
 
@@ -36,9 +37,13 @@ public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long
     public static Map<String, BigDecimal> factorsOf(Optional<TableLayout> layout) {
         Map<String, BigDecimal> factors = new HashMap<>();
         for (Table table : layout.map(TableLayout::tables).orElse(List.of())) {
-            table.spellings().forEach((column, spelling) -> spelling.conversion()
-                    .filter(conversion -> conversion.offset().signum() == 0)
-                    .ifPresent(conversion -> factors.merge(column, conversion.factor().divide(conversion.divisor(), DIGITS), BigDecimal::max)));
+            table.spellings()
+                    .forEach((column, spelling) -> spelling.conversion()
+                            .filter(conversion -> conversion.offset().signum() == 0)
+                            .ifPresent(conversion -> factors.merge(
+                                    column,
+                                    conversion.factor().divide(conversion.divisor(), DIGITS),
+                                    BigDecimal::max)));
         }
         return Map.copyOf(factors);
     }
@@ -93,7 +98,8 @@ public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long
         if (factor == null) {
             return FormArithmetic.error(figure, digits);
         }
-        UnaryOperator<BigDecimal> written = value -> value.divide(factor, DIGITS).stripTrailingZeros();
+        UnaryOperator<BigDecimal> written =
+                value -> value.divide(factor, DIGITS).stripTrailingZeros();
         int usual = FormArithmetic.usualDigits(lines.keySet().stream()
                 .flatMap(line -> at(line, cell.column()).stream())
                 .map(written));

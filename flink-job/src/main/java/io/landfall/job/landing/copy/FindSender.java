@@ -1,15 +1,15 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.reading.decision.Decisions;
-import io.landfall.reading.date.FileDates;
-import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.sender.Senders;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
+import io.landfall.reading.date.FileDates;
 import io.landfall.reading.date.NamedPeriod;
+import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.decision.Surroundings;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.inspection.InspectContent;

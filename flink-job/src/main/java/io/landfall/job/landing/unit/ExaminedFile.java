@@ -30,8 +30,9 @@ record ExaminedFile(
                 copied,
                 Optional.empty(),
                 failure,
-                new LandCompanions.Kept(kept.isEmpty() ? copied.claimed().companionsSeen() : kept,
- copied.period().map(WaitingPeriod::parameters).orElse(Map.of())));
+                new LandCompanions.Kept(
+                        kept.isEmpty() ? copied.claimed().companionsSeen() : kept,
+                        copied.period().map(WaitingPeriod::parameters).orElse(Map.of())));
     }
 
     /**

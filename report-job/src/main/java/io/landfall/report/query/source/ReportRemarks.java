@@ -40,7 +40,7 @@ public final class ReportRemarks {
                                 ? isChosen.test(version.name())
                                 : keys.contains(version.stored().file().key()),
                         file -> !ofOtherDays.contains(file.key())
- && (goesByNames ? isChosen.test(file.name()) : keys.contains(file.key())));
+                                && (goesByNames ? isChosen.test(file.name()) : keys.contains(file.key())));
         this.source = source;
         this.columns = columns;
         this.remarks = new TotalRemarks(

@@ -1,6 +1,5 @@
 package io.landfall.report.query.source;
 
-import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -17,6 +16,7 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.RunDate;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.WaitingPeriod;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -78,14 +78,7 @@ public record ReportSource(
 
     /** The same for a revision with typed texts. */
     public ReportSource revised(int revision, Map<String, String> texts) {
-        return new ReportSource(
-                form,
-                contract,
-                binding,
-                files,
-                extent.revised(revision),
-                language,
-                texts);
+        return new ReportSource(form, contract, binding, files, extent.revised(revision), language, texts);
     }
 
     /** The same with the columns that the dataset's SQL has stored. */
