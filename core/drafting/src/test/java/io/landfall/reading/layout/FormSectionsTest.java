@@ -33,6 +33,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,6 +122,33 @@ class FormSectionsTest {
                 .containsExactly("Раздел 1. Всего", "Новых", "Раздел 2. Всего", "Потери");
         assertThat(sections(contract).get(1).headers().values())
                 .containsExactly("Вид", "Код строки", "Ед. изм.", "Всего", "Потери");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"№ стр.", "№ \nстр.", "N\nстрок\nи", "№ стро-\nки", "Код стро-ки"})
+    void lineNumbersUnderABrokenHeaderAreNoFigures(String header) throws IOException {
+        WrittenBook book = staff(start(), STAFF)
+                .row(FUEL)
+                .row("Вид", header, "Всего", "Потери")
+                .row("А", "Б", 3, 4)
+                .row("Бензин", 11, 417, 35)
+                .row("Дрова", 12, 58, 19);
+
+        assertThat(sections(draft(book)).get(1).lines()).containsExactly("Бензин, 11", "Дрова, 12");
+    }
+
+    @Test
+    void aBlockOfContactsBelowTheCodesIsNoLines() throws IOException {
+        WrittenBook book = stacked()
+                .row("Должностное лицо, ответственное за отчёт")
+                .row()
+                .row("", "механик", "", "Орлов")
+                .row("", "(должность)", "", "(Ф.И.О.)", "(подпись)")
+                .row()
+                .row("", "(000)5-12-34", "", "garage@example.org", "05.06.2025")
+                .row("", "(номер телефона)", "", "E-mail", "(дата составления)");
+
+        assertThat(greenRows(draft(book), book)).isEqualTo(ROWS);
     }
 
     @Test

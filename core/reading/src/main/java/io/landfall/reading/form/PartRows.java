@@ -7,8 +7,12 @@ import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.UnitRows;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What one row on a sheet of a form may be. Its fields are the columns of the sheet. */
 final class PartRows {
@@ -19,6 +23,12 @@ final class PartRows {
     private static final Pattern TABLE_NUMBER = Pattern.compile("(?s)\\(\\d{4}\\)(\\s.*)?");
     private static final Pattern COLUMN_WORD = Pattern.compile("(?iu)^гр\\.? ?(?=\\d)");
     private static final List<String> FIRST_NUMBERS = List.of("1", "2", "3");
+    private static final Pattern BREAK = Pattern.compile("(?U)[\\s.\\u00ad-]+");
+    private static final Set<String> LINE_CODE_HEADERS = Stream.of(Meaning.LINE_CODE, Meaning.LINE_NUMBER)
+            .flatMap(meaning -> Vocabulary.of(meaning).stream())
+            .map(PartRows::unbroken)
+            .filter(header -> !header.isEmpty())
+            .collect(Collectors.toUnmodifiableSet());
 
     private PartRows() {}
 
@@ -80,9 +90,13 @@ final class PartRows {
                         .anyMatch(text -> namesLineCodes(text) || Vocabulary.occursIn(Meaning.INDICATOR, text));
     }
 
+    /** The column of the codes is narrow, so its header may be shortened or broken anywhere: «№ стр.», «N строк и». */
     static boolean namesLineCodes(String header) {
-        return Vocabulary.occursIn(Meaning.LINE_CODE, header)
-                || (!header.isEmpty() && Vocabulary.is(Meaning.LINE_NUMBER, header));
+        return Vocabulary.occursIn(Meaning.LINE_CODE, header) || LINE_CODE_HEADERS.contains(unbroken(header));
+    }
+
+    private static String unbroken(String header) {
+        return BREAK.matcher(header).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     static boolean isCaption(String text) {

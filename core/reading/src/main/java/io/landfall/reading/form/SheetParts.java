@@ -72,12 +72,24 @@ final class SheetParts {
                 .dropWhile(row ->
                         !PartRows.isSignature(row) && !PartRows.hasTableNumber(row) && !Particulars.beginWith(row))
                 .toList();
+        if (isLikeLines(footer, part)) {
+            return (int) footer.get(0).line() - 1;
+        }
         boolean isLikeRow = footer.stream()
                 .anyMatch(row -> row.filled() > 1
                         && (PartRows.hasTableNumber(row)
                                 || Particulars.beginWith(row)
                                 || (row.isBlank(part.label()) && PartRows.isLine(row))));
         return isLikeRow ? (int) footer.get(0).line() - 1 : last;
+    }
+
+    /** Whether several rows fill the column of the codes and further ones, as post, name and telephone do above their captions. */
+    private static boolean isLikeLines(List<Row> footer, FormPart part) {
+        return part.code().stream()
+                        .flatMap(code -> footer.stream()
+                                .filter(row -> row.isBlank(part.label()) && !row.isBlank(code) && row.filled() > 1))
+                        .count()
+                > 2;
     }
 
     /** A figure with a number such as "(1001)" before its label or above it is a single value, also on a sheet without a table. */
