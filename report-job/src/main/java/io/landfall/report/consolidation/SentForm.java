@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
 
 /**
  * One table of a sender's file, as its raw copy has it.
@@ -163,6 +164,7 @@ record SentForm(
         Map<String, String> byKey = new HashMap<>();
         lines.forEach(line -> byKey.putIfAbsent(FixedForm.key(line), line));
         FormVersions versions = contract.get(ContractKeys.FORM_VERSIONS);
+        List<CellRangeAddress> merges = sheet.map(Sheet::getMergedRegions).orElse(List.of());
         NavigableMap<Integer, String> rows = new TreeMap<>();
         for (int row = header() + table.lines().headerRows();
                 row < Math.min(cut(1, Sheets.MAX_ROWS), Sheets.MAX_ROWS);
@@ -170,9 +172,20 @@ record SentForm(
             rows.computeIfAbsent(
                     row,
                     at -> byKey.get(FixedForm.key(versions.declared(naming.stream()
-                            .map(field -> texts.getOrDefault(new CellAddress(at, field), ""))
+                            .map(field -> label(new CellAddress(at, field), merges))
                             .collect(Collectors.joining(" "))))));
         }
         return rows;
+    }
+
+    /** A label that is merged down names each of its rows, as it does when the file is read. */
+    private String label(CellAddress at, List<CellRangeAddress> merges) {
+        int top = merges.stream()
+                .filter(merge -> merge.getFirstColumn() == at.getColumn() && merge.containsRow(at.getRow()))
+                .mapToInt(CellRangeAddress::getFirstRow)
+                .filter(row -> row >= header() + table.lines().headerRows())
+                .findFirst()
+                .orElse(at.getRow());
+        return texts.getOrDefault(new CellAddress(top, at.getColumn()), "");
     }
 }

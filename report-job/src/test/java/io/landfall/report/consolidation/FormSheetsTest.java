@@ -34,6 +34,7 @@ import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.Workbook;
 import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,21 @@ class FormSheetsTest {
                         "Hired|11|2",
                         "Closing|12|6=C9+C10",
                         "Director ____");
+    }
+
+    @Test
+    void findsTheLinesBesideALabelThatIsMergedDown() throws IOException {
+        payLines.set(2, "Clerks, 03");
+        totals.put("Clerks, 03", List.of(3, 60));
+        Sheet sheet = TestSheets.sheet(
+                WorkbookFactory.create(true),
+                TITLE.formatted("North") + PAY.replace("Workers", "") + MOVEMENT.formatted(9, 10));
+        sheet.addMergedRegion(CellRangeAddress.valueOf("A5:A6"));
+        SentBook sent = new SentBook(
+                List.of(table("North", sheet, 1, 6, 3, PAY_FIELDS), table("North", sheet, 7, 12, 8, MOVEMENT_FIELDS)));
+
+        assertThat(TestSheets.lines(report(sent), 0))
+                .containsSequence("Clerks|02|2|30|15=D5/C5", "|03|3|60|20=D6/C6", "2. Movement");
     }
 
     @Test
