@@ -169,12 +169,7 @@ public record ContractTrial(
                 unstored,
                 new RowCounts(counts[0], counts[2], counts[1], counts[0] - counts[1] - counts[2]));
         notes.addAll(0, new CheckList(audit.checks()).reasons());
-        try {
-            notes.addAll(findings[0].lostDigits(contract));
-            findings[0].judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
-        } catch (UnreadableFileException e) {
-            notes.add(Message.of("try.will-ask").with("question", e.coded()));
-        }
+        noteDoubtfulValues(contract, findings[0], layout, notes);
         if (inspection.growth().stream().anyMatch(need -> need.kind() != Growth.Kind.SENDER)) {
             notes.add(Message.of("try.will-grow"));
         }
@@ -192,6 +187,17 @@ public record ContractTrial(
                 results,
                 forms.map(filled -> TriedForms.of(
                         contract, landed, filled.result(counts[1], FormCells.factorsOf(landed.layout())))));
+    }
+
+    private static void noteDoubtfulValues(
+            DatasetContract contract, Findings findings, Optional<TableLayout> layout, List<Message> notes)
+            throws IOException {
+        try {
+            notes.addAll(findings.lostDigits(contract));
+            findings.judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
+        } catch (UnreadableFileException e) {
+            notes.add(Message.of("try.will-ask").with("question", e.coded()));
+        }
     }
 
     private static Optional<StoredForms> formsOf(DatasetContract contract) {
