@@ -176,6 +176,18 @@ final class ProposalInTheBrowserTest {
     }
 
     @Test
+    void discardsAProposalAndReturnsHome() throws Exception {
+        propose(Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())));
+        open("ru", "/datasets/fields");
+        browser.driver().executeScript("window.confirm = () => true");
+
+        click("#discard button");
+
+        assertThat(answer("discard")).containsEntry("dataset", "fields");
+        browser.await("#drop");
+    }
+
+    @Test
     void acceptsAProposalOnlyOnceItsChangesAreSaved() throws Exception {
         propose(Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())));
         open("ru", "/datasets/fields");
