@@ -262,6 +262,17 @@ class FormSectionsTest {
                 .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM);
     }
 
+    @Test
+    void whatWasDoneWithAssetsOrDebtsIsAddedOverTime() {
+        List<String> done =
+                List.of("Переведено изделий в основные средства", "Проданы активы", "Погашена задолженность");
+        List<String> held =
+                List.of("Основные средства", "Просрочена задолженность", "Вложено в запасы на конец месяца");
+
+        assertThat(FormSummaries.ofLines(done, List.of(), List.of())).containsOnly(Summary.SUM);
+        assertThat(FormSummaries.ofLines(held, List.of(), List.of())).containsOnly(Summary.LAST);
+    }
+
     private static List<Summary> rules(DatasetContract contract, String line) {
         TotalRules rules = TotalRules.of(contract);
         return contract.columns().stream()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,10 @@ public final class FormSummaries {
     private static final int MIN_MOVES = 2;
     private static final int MAX_MOVES = 6;
     private static final int MAX_SAMPLES = 600;
+
+    /** A line that begins like «Произведено» or «Погашена» says what was done in the period. */
+    private static final Pattern DONE =
+            Pattern.compile("(?isu)\\P{L}*\\p{L}{3,}[её]н[аоы](?!\\p{L}).*|\\P{L}*\\p{L}{3,}ан[оы](?!\\p{L}).*");
 
     private final List<String> names;
     private final List<Sample> samples;
@@ -73,7 +78,8 @@ public final class FormSummaries {
     }
 
     private static Summary ofLine(String line, boolean namesGroups) {
-        boolean isLevel = Vocabulary.occursIn(Meaning.STANDING, line);
+        boolean isDone = DONE.matcher(line).matches() && !Vocabulary.occursIn(Meaning.CLOSING, line);
+        boolean isLevel = Vocabulary.occursIn(Meaning.STANDING, line) && !(isDone && moves(line));
         if (line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}") || (namesRatio(line) && !isLevel)) {
             return Summary.NONE;
         }
@@ -88,7 +94,7 @@ public final class FormSummaries {
         return isLevel
                         || (isCount(line) && !isGroup)
                         || closes(line)
-                        || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
+                        || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line) && !isDone)
                 ? Summary.LAST
                 : Summary.SUM;
     }
