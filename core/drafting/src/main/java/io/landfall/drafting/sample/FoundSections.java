@@ -50,6 +50,7 @@ public final class FoundSections {
     public enum Role {
         LABEL,
         CODE,
+        CLASSIFICATION,
         UNIT
     }
 
@@ -121,6 +122,7 @@ public final class FoundSections {
         if (pages.stream().anyMatch(page -> page.code().isPresent())) {
             roles.add(Role.CODE);
         }
+        pages.get(0).classification().ifPresent(any -> roles.add(Role.CLASSIFICATION));
         pages.get(0).unit().ifPresent(any -> roles.add(Role.UNIT));
         return new Head(name, roles, pages.get(0).hasSingleValues(), headings(pages.get(0), form));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Check;
 import java.io.IOException;
 import java.util.List;
@@ -82,6 +83,26 @@ class OfficialTitlesTest {
         assertThat(rows(HEAD + "Отрасль: Энергетика/Заявитель: @/" + FUEL + STAFF))
                 .hasSize(6)
                 .allMatch(row -> row.contains("|ПАО «Юг»|"));
+    }
+
+    @Test
+    void aBoxOfCodesBesideTheTitleIsNoSection() throws IOException {
+        String title =
+                "Отчет об исполнении|||КОДЫ/||Форма по ОКУД|0503999/на 1 июня 2025 г.||Дата|01.06.2025/||по ОКПО|12345678"
+                        + "/Наименование финансового органа|@|Глава по БК|917/Наименование бюджета|местный|по ОКТМО|28701000";
+
+        assertThat(rows(title + FUEL + STAFF)).hasSize(6).allMatch(row -> row.contains("|ПАО «Юг»|2025-06-01"));
+    }
+
+    @Test
+    void aClassificationDistinguishesLinesWithOneLabelAndCode() throws IOException {
+        String layout = HEAD + "Организация: @/" + FUEL
+                + "/Раздел 2. Расходы/Наименование показателя|Код строки|Код расхода|Исполнено/А|Б|В|1"
+                + "/Закупки|200|0104.0.244|311/Закупки|200|0409.0.244|94/Взносы|200|0104.0.129|12/";
+
+        assertThat(TotalRules.of(draft(layout)).form().orElseThrow().lines())
+                .endsWith("Закупки, 200, 0104.0.244", "Закупки, 200, 0409.0.244", "Взносы, 200, 0104.0.129");
+        assertThat(rows(layout)).hasSize(6);
     }
 
     @Test

@@ -103,6 +103,22 @@ public record FormPart(
                 .findFirst();
     }
 
+    /** A further column of codes, such as a budget classification, if several of its codes share one line code or have none. */
+    public Optional<Integer> classification() {
+        List<String> names = names();
+        return code().filter(code -> PartRows.namesLineCodes(names.get(code)))
+                .flatMap(code -> fields().stream()
+                        .filter(field -> field > code && Vocabulary.starts(Meaning.CODE, names.get(field)))
+                        .filter(field -> !UnitColumns.namesUnits(names.get(field)) && subdivides(field, code))
+                        .findFirst());
+    }
+
+    private boolean subdivides(int field, int code) {
+        List<Row> coded = body.stream().filter(row -> !row.isBlank(field)).toList();
+        return coded.stream().map(row -> row.text(code)).distinct().count()
+                < coded.stream().map(row -> row.text(field)).distinct().count();
+    }
+
     /** The widest distance between two columns, which is more than 1 where cells are merged across. */
     private int width() {
         List<Integer> fields = fields();
@@ -122,9 +138,9 @@ public record FormPart(
                 .findFirst();
     }
 
-    /** The columns that name a line: label, code and unit. */
+    /** The columns that name a line: label, codes and unit. */
     public List<Integer> naming() {
-        return Stream.of(Optional.of(label()), code(), unit())
+        return Stream.of(Optional.of(label()), code(), classification(), unit())
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
