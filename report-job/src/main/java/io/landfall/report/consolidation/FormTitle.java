@@ -15,7 +15,7 @@ import org.apache.poi.ss.util.CellAddress;
 
 /**
  * Separates the form's words around its table from those that one sender has added: a name, a telephone, a note with figures. Words
- * belong to the form if another sender has them too, and if they have no number and no person's name.
+ * belong to the form if another sender has them too, and if they have no person's name, and no number except in a code or an instruction.
  */
 final class FormTitle {
     /** Stands for the name of a sender. */
@@ -27,9 +27,19 @@ final class FormTitle {
                     + "|(?:USD|EUR|GBP|[$€£]) ?['’]?000s?|k?(?:USD|EUR|GBP))"));
     /** Numbers that name the form, its year, or the order that prescribes it. */
     private static final Pattern REFERENCE = Pattern.compile("(?iu)(?:(?:№|"
-            + PeriodText.word("форма|приложение|раздел|таблица|ОКУД|form|annex|section|table|no\\.")
+            + PeriodText.word("форма|приложение|раздел|таблица|с\\.|стр\\.|ОКУД|form|annex|section|table|no\\.")
             + ")\\h?){1,2}\\S+|"
             + PeriodText.word("от|dated") + " \\d\\d?[. ]\\S+|(?<![\\d.,])20\\d\\d(?![.,]?\\d)");
+
+    /** The code of the form or of its unit, behind the name of its classifier. Below that name, a code of ОКУД has 7 digits. */
+    private static final Pattern CLASSIFIED = Pattern.compile("(?isu).*ОК(?:УД|ЕИ)\\D*\\d+\\W*");
+
+    private static final Pattern FORM_CODE = Pattern.compile("0\\d{6}");
+
+    /** So many words in lower case make an instruction, such as who must send the form and when. */
+    private static final int MIN_INSTRUCTION_WORDS = 6;
+
+    private static final Pattern PLAIN_WORD = Pattern.compile(PeriodText.word("\\p{Ll}{3,}"));
 
     private static final Pattern NUMBER_OR_PERSON = Pattern.compile(
             "[\\d@]|(?<![\\p{L}.])(?!М\\. ?П\\.|Ф\\. ?И\\.)\\p{Lu}\\. ?\\p{Lu}|\\p{Lu}\\p{Ll}+[ое]в(?:ич|на)(?!\\p{L})");
@@ -85,10 +95,28 @@ final class FormTitle {
                     && !NUMBER_OR_PERSON.matcher(withoutReferences(text)).find()) {
                 kept += unit(List.of(text)).map(unit -> " " + unit).orElse("");
             }
-            title.put(at, namesSection(text) ? text : kept);
+            title.put(at, namesSection(text) || isPrintedWithNumbers(at, text) ? text : kept);
         });
         title.values().removeIf(String::isBlank);
         return title;
+    }
+
+    /** Whether the numbers of a text above the table are the form's own. Another sender must have the very same text. */
+    private boolean isPrintedWithNumbers(CellAddress at, String text) {
+        boolean isCode = CLASSIFIED.matcher(left(at) + " " + text).matches()
+                || FORM_CODE.matcher(text).matches()
+                || Sheets.row(form.texts(), at.getRow()).matches(Sheets.NUMBERING);
+        boolean isInstruction = PLAIN_WORD.matcher(text).results().count() >= MIN_INSTRUCTION_WORDS
+                && !PeriodText.isIn(text)
+                && !NUMBER_OR_PERSON.matcher(text.replaceAll("\\d", "")).find();
+        return (isCode || isInstruction) && isSharedWhole(text);
+    }
+
+    /** Whether there is another sender, who has the same text. */
+    boolean isSharedWhole(String text) {
+        return ofOtherSender
+                .filter(texts -> texts.contains(FixedForm.key(text)))
+                .isPresent();
     }
 
     /** Such a text stays with its number, as in "2. Movement of staff". */

@@ -47,7 +47,7 @@ record Heads(Days days, int months, Predicate<String> isAdded) {
             return named.equals(List.of(period(head))) ? PeriodText.masked(head, false) : head;
         });
         return heads.values().stream()
-                .filter(head -> !period(head).isEmpty())
+                .filter(head -> !period(head).isEmpty() || (PeriodText.namesPrevious(head) && !hasMonths(months)))
                 .distinct()
                 .toList();
     }
@@ -61,8 +61,10 @@ record Heads(Days days, int months, Predicate<String> isAdded) {
     }
 
     private String general(String head, int length) {
-        return ChronoUnit.MONTHS.between(days.first(), days.last().plusDays(1)) == length
-                ? head
-                : PeriodText.forSeveral(head, length);
+        return hasMonths(length) || PeriodText.namesPrevious(head) ? head : PeriodText.forSeveral(head, length);
+    }
+
+    private boolean hasMonths(int length) {
+        return ChronoUnit.MONTHS.between(days.first(), days.last().plusDays(1)) == length;
     }
 }

@@ -33,6 +33,9 @@ final class PeriodText {
     private static final Pattern WITHIN_YEAR = Pattern.compile("(?iu)" + word(NAME)
             + "|\\d[./-]20\\d\\d|20\\d\\d-\\d\\d(?!\\d)|\\d\\.\\d\\d\\.\\d\\d|\\d (?:мес|month)|^(?:за|for) _");
 
+    private static final Pattern PREVIOUS = Pattern.compile("(?iu)"
+            + word("(?:предыдущ|прошл)\\p{L}+\\s+(?:месяц|квартал)[ае]?|(?:previous|prior|last)\\s+(?:month|quarter)"));
+
     private PeriodText() {}
 
     /** A pattern for any of some whole words. */
@@ -74,6 +77,11 @@ final class PeriodText {
     /** Printed forms have cells of their own for day, month and year. */
     static boolean isPartOfDate(String text) {
         return ONLY_DATE.matcher(text).matches();
+    }
+
+    /** The previous months of a quarter's three forms are not the previous quarter, so such a header must not say "period". */
+    static boolean namesPrevious(String header) {
+        return PREVIOUS.matcher(header).find();
     }
 
     /** "This month" in a header, for a report of several forms of so many months. */

@@ -2,6 +2,7 @@ package io.landfall.report.consolidation;
 
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.total.TotalRules;
@@ -135,7 +136,8 @@ record SentForm(
             } else if (at.getRow() < header() + table.lines().headerRows()
                     && at.getColumn() < table.fields().count()) {
                 kept.put(at, withoutSender(text));
-            } else if (isPrinted(at, text, rows, block.figures().firstKey()) && title.isShared(text)) {
+            } else if ((isPrinted(at, text, rows, block.figures().firstKey()) && title.isShared(text))
+                    || (isCode(at, block) && title.isSharedWhole(text))) {
                 kept.put(at, text);
             }
         });
@@ -150,6 +152,15 @@ record SentForm(
         return at.getColumn() < firstFigure
                 ? !isHidden(at) && !text.matches("(?s).*\\d{3}.*")
                 : text.matches("(?iu)[xх×]|\\D*(руб\\.?|%)");
+    }
+
+    /** Whether a cell is in a column of codes that does not name the lines, such as that of a budget classification. */
+    private boolean isCode(CellAddress at, Design.Block block) {
+        return at.getColumn() < block.figures().firstKey()
+                && !isHidden(at)
+                && contract.columns().stream()
+                        .filter(column -> fields(column.name()).anyMatch(field -> field == at.getColumn()))
+                        .anyMatch(column -> SummedHeaders.isCode(column.source()));
     }
 
     private Stream<Integer> fields(String column) {

@@ -2,6 +2,7 @@ package io.landfall.report.consolidation;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,10 +41,17 @@ record SheetTexts(
         if (!design.isUploaded()) {
             Sheets.rows(texts, design.blocks().isEmpty() ? design.signature() : design.footer(), Sheets.MAX_ROWS)
                     .keySet()
-                    .removeIf(at -> ofOne.stream()
-                            .anyMatch(Sheets.row(design.texts(), at.getRow()).toLowerCase(Locale.ROOT)::contains));
+                    .removeIf(at -> !isParticular(at.getRow())
+                            && ofOne.stream()
+                                    .anyMatch(Sheets.row(design.texts(), at.getRow())
+                                            .toLowerCase(Locale.ROOT)::contains));
         }
         return filled(texts, Message.of("consolidated.all").in(language), false);
+    }
+
+    /** A title page may name the sender below words such as "approved", where no one signs. */
+    private boolean isParticular(int row) {
+        return design.blocks().isEmpty() && !FormTitle.isSignature(Sheets.row(design.texts(), row));
     }
 
     Map<CellAddress, String> of(String sender) {
@@ -57,7 +65,7 @@ record SheetTexts(
             lacking.add(FormTitle.SENDER);
         }
         if (days.isPresent() && title.stream().noneMatch(text -> PeriodText.isIn(PeriodText.masked(text, false)))) {
-            lacking.add(PeriodText.FOR_PERIOD);
+            lacking.add(period(days.get()));
         }
         unit.filter(any -> FormTitle.unit(title).isEmpty()).ifPresent(lacking::add);
         if (!lacking.isEmpty()) {
@@ -66,6 +74,16 @@ record SheetTexts(
         Message period = days.map(PeriodText::of).orElse(Message.text("______"));
         texts.replaceAll((at, text) -> PeriodText.filled(text, period, language).replace(FormTitle.SENDER, sender));
         return texts;
+    }
+
+    /** Forms that are dated by a day, and have only balances or the year to date, do not cover the days between them. */
+    private String period(Days all) {
+        TotalRules rules = TotalRules.of(contract);
+        boolean isOfOneDay = rules.form().filter(form -> form.months() == 0).isPresent()
+                && rules.measures().stream().allMatch(rules::takesOneTime);
+        return isOfOneDay
+                ? Message.of("consolidated.as-of").with("day", all.last()).in(language)
+                : PeriodText.FOR_PERIOD;
     }
 
     /** The last free row between the heading and the table, or else the first text. */

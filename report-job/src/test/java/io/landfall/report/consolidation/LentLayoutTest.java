@@ -130,6 +130,73 @@ class LentLayoutTest {
         assertThat(TestSheets.lines(report(lender, Optional.empty()), 0).get(0)).endsWith("|" + number);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Код по ОКЕИ: тысяча рублей - 384",
+                "Форма по ОКУД|0503999",
+                "Форма 0503999 с.2",
+                "Depots with more than 15 vehicles must send this form within 4 days"
+            })
+    void keepsCodesAndInstructionsThatTwoSendersHave(String printed) throws IOException {
+        String form = FORM.replace("Contact: Ann Lee|Phone: 777", printed);
+        SentForm other = sent(true, "South", form.replace("North", "South"));
+
+        assertThat(TestSheets.lines(report(sent(true, "North", form), Optional.of(other)), 0))
+                .contains(printed);
+    }
+
+    @Test
+    void dropsASentenceWithTheFigureOfOneSender() throws IOException {
+        String form =
+                FORM.replace("Contact: Ann Lee|Phone: 777", "The costs include 777 for repairs that were paid late");
+        SentForm other = sent(true, "South", form.replace("North", "South").replace("include 777", "include 5"));
+
+        assertThat(TestSheets.lines(report(sent(true, "North", form), Optional.of(other)), 0))
+                .noneMatch(line -> line.contains("777"));
+    }
+
+    @Test
+    void threePreviousMonthsAreNotThePreviousPeriod() throws IOException {
+        Design design = design(sent(true, "North", FORM.replace("Year to date", "Previous month")), Optional.empty())
+                .orElseThrow();
+
+        assertThat(new Heads(QUARTER, 1, any -> true).fit(design)).containsExactly("Previous month");
+        assertThat(design.texts().values()).contains("This period", "Previous month");
+    }
+
+    @Test
+    void aSheetOfBalancesWithoutADateGetsTheLastDay() throws IOException {
+        DatasetContract dated = ContractReader.read(
+                "costs.odcs.yaml",
+                YAML.replace("sums: [now], last: [so_far]", "sums: [], last: [now, so_far]")
+                        .replace("by: [item]", "by: [item], months: 0")
+                        .getBytes(StandardCharsets.UTF_8));
+        Design design = design(sent(true, "North", FORM.replace(" for March 2026", "")), Optional.empty())
+                .orElseThrow();
+
+        assertThat(new SheetTexts(design, dated, Optional.of(QUARTER), Optional.empty(), "en")
+                        .ofAll()
+                        .values())
+                .contains("Form 12 of costs (as of 2026-03-31)");
+    }
+
+    @Test
+    void aTitlePageKeepsTheSenderBelowAnApproval() throws IOException {
+        String page = "Costs for March 2026\nApproved by the board\nDepot:|North\nDepot manager ____";
+        SentForm lender = sent(true, "North", page);
+        Sheet sheet = lender.sheet().orElseThrow();
+        FormTitle title = new FormTitle(
+                lender.titlePage(sheet), List.of(sent(true, "South", page).titlePage(sheet)));
+        Design design = new Design("", new Grid(sheet, false, List.of()), title.above(), List.of(), false);
+
+        assertThat(new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en")
+                        .ofAll()
+                        .values())
+                .contains("Depot:", "consolidated")
+                .noneMatch(text -> text.contains("manager"));
+    }
+
     @Test
     void makesRoomForLongHeadsAndLabels() throws IOException {
         SentForm lender = sent(true, "North", FORM.replace("This month|Year to date", "Expenditure|Costs since start"));
