@@ -13,6 +13,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure.Summary;
@@ -143,6 +144,7 @@ public final class DraftForm {
         addPeriod();
         addTotals(figures, samples(forms, Over.COLUMNS, names(figures), lines));
         addToForm("formulas", formulas.all(editor.contract()));
+        addRulesOfTerms(lines, summaries);
         List<Column> withTerms = withTerms(figures);
         if (!withTerms.equals(figures)) {
             addTotals(withTerms, samples(forms, Over.COLUMNS, names(withTerms), lines));
@@ -366,6 +368,25 @@ public final class DraftForm {
         if (new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
             form.set(key, Json.mapper().valueToTree(value));
             Edits.apply(List.of(Edit.of("", Attribute.FIXED_FORM, form)), editor);
+        }
+    }
+
+    /** The lines that add up to a headcount are headcounts. */
+    private void addRulesOfTerms(List<String> lines, List<Summary> guessed) {
+        List<Summary> summaries = new ArrayList<>(guessed);
+        for (FormFormula sum : FormFormulas.of(editor.contract()).all()) {
+            if (sum.over() == Over.LINES && sum.isSum()) {
+                Summary total = summaries.get(lines.indexOf(sum.target()));
+                FormSummaries.likeTheirTotal(
+                                total, List.copyOf(sum.inputs().values()), line -> summaries.get(lines.indexOf(line)))
+                        .forEach(line -> summaries.set(lines.indexOf(line), total));
+            }
+        }
+        for (Summary rule : List.of(Summary.FIRST, Summary.LAST, Summary.AVERAGED)) {
+            List<String> having = FormSummaries.having(rule, lines, summaries);
+            if (!having.equals(FormSummaries.having(rule, lines, guessed))) {
+                addToForm(rule.name().toLowerCase(Locale.ROOT), having);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.total.Measure.Summary;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ public final class FormSummaries {
     private static final int MIN_MOVES = 2;
     private static final int MAX_MOVES = 6;
     private static final int MAX_SAMPLES = 600;
+    private static final Pattern YEAR_OF_STUDY = Pattern.compile("(?iU)\\b([1-7]|[IV]{1,3})(-?й)?\\s+курс\\b");
 
     /** A line that begins like «Произведено» or «Погашена» says what was done in the period. */
     private static final Pattern DONE =
@@ -52,22 +54,47 @@ public final class FormSummaries {
                         || isCount(header)
                         || isAveraged(header)
                         || Vocabulary.occursIn(Meaning.STANDING, header));
-        return new FormSummaries(lines, samples).corrected(line -> ofLine(line, namesGroups));
+        return withParts(lines, new FormSummaries(lines, samples).corrected(line -> ofLine(line, namesGroups)));
     }
 
     /** A summary for each column of figures. */
     public static List<Summary> ofColumns(List<String> headers, List<Sample> samples) {
-        List<Summary> summaries = new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn);
+        return withParts(headers, new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn));
+    }
+
+    /**
+     * A part of a headcount is a headcount. "Of which" is a part of the last whole. "Of column 3" may be a part of any before it, so these
+     * must agree.
+     */
+    private static List<Summary> withParts(List<String> names, List<Summary> own) {
+        List<Summary> summaries = new ArrayList<>(own);
+        Set<Summary> wholes = EnumSet.noneOf(Summary.class);
         Summary whole = Summary.SUM;
-        for (int at = 0; at < headers.size(); at++) {
-            // A part of a headcount is a headcount.
-            if (!Vocabulary.starts(Meaning.PART, headers.get(at))) {
-                whole = summaries.get(at);
-            } else if (summaries.get(at) == Summary.SUM && !moves(headers.get(at))) {
+        for (int at = 0; at < names.size(); at++) {
+            String name = names.get(at);
+            if (!Vocabulary.starts(Meaning.PART, name)
+                    && !(Vocabulary.starts(Meaning.PART_OF_EARLIER, name) && wholes.size() == 1)) {
+                whole = own.get(at);
+                wholes.add(whole);
+            } else if (own.get(at) == Summary.SUM && !moves(name)) {
                 summaries.set(at, whole);
             }
         }
         return summaries;
+    }
+
+    /**
+     * The lines that take the summary of their total, since another of its terms has it: only the first part of a headcount says
+     * "of which". A closing balance passes nothing on to its moves.
+     */
+    public static List<String> likeTheirTotal(Summary total, List<String> terms, Function<String, Summary> summaries) {
+        List<String> plain = terms.stream()
+                .filter(term -> summaries.apply(term) != total)
+                .toList();
+        boolean areParts = plain.size() < terms.size()
+                && terms.stream().anyMatch(term -> Vocabulary.starts(Meaning.PART, term))
+                && plain.stream().allMatch(term -> summaries.apply(term) == Summary.SUM && !moves(term));
+        return areParts ? plain : List.of();
     }
 
     public static List<String> having(Summary wanted, List<String> names, List<Summary> summaries) {
@@ -94,6 +121,7 @@ public final class FormSummaries {
         return isLevel
                         || (isCount(line) && !isGroup)
                         || closes(line)
+                        || Vocabulary.occursIn(Meaning.YEAR_TO_DATE, line)
                         || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line) && !isDone)
                 ? Summary.LAST
                 : Summary.SUM;
@@ -118,10 +146,10 @@ public final class FormSummaries {
         return Vocabulary.occursIn(Meaning.EXISTING, name) && !moves(name) && !FormHeadline.isMoney(name);
     }
 
-    /** Whether words name a ratio or a price. "Average headcount" is none, and neither is the pay "by tariff". */
+    /** Whether words name a ratio or a price. "Average headcount" is none, nor the pay "by tariff", nor a year of study, «2 курс». */
     public static boolean namesRatio(String name) {
-        String words = " " + Vocabulary.wordsOf(name) + " ";
-        for (Meaning amount : List.of(Meaning.AVERAGED, Meaning.TARIFF_PAY)) {
+        String words = " " + Vocabulary.wordsOf(YEAR_OF_STUDY.matcher(name).replaceAll(" ")) + " ";
+        for (Meaning amount : List.of(Meaning.AVERAGED, Meaning.NO_RATIO)) {
             for (String phrase : Vocabulary.of(amount)) {
                 words = words.replace(" " + phrase + " ", " ");
             }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -134,8 +135,13 @@ public final class GuessedSections {
         return part.keys().equals(other.keys()) && Collections.disjoint(part.lines(), other.lines());
     }
 
-    /** Equal headers are different sections only under captions such as "Section 1" and "Section 2". */
+    /** Equal headers are different sections only under captions such as "Section 1" and "Section 2", or "(2000)" and "(2003)". */
     private static boolean isNumberedAlike(FormPart part, FormPart other) {
+        Optional<String> own = PartRows.tableNumber(part.caption());
+        Optional<String> others = PartRows.tableNumber(other.caption());
+        if (own.isPresent() && others.isPresent()) {
+            return own.equals(others);
+        }
         return !PartRows.isCaption(part.name())
                 || !PartRows.isCaption(other.name())
                 || number(part.name()).equals(number(other.name()));

@@ -8,7 +8,9 @@ import io.landfall.reading.row.UnitRows;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,7 +22,7 @@ final class PartRows {
     private static final Pattern LETTER = Pattern.compile("[АБВГДABC]");
     private static final Pattern ORDINAL = Pattern.compile("(?s)(\\d{1,2}(\\.\\d{1,2})?|[IVX]{1,5})[.)]\\s+\\p{L}.*");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
-    private static final Pattern TABLE_NUMBER = Pattern.compile("(?s)\\(\\d{4}\\)(\\s.*)?");
+    private static final Pattern TABLE_NUMBER = Pattern.compile("\\(\\d{4}\\)(?=\\s|$)");
     private static final Pattern COLUMN_WORD = Pattern.compile("(?iu)^гр\\.? ?(?=\\d)");
     private static final List<String> FIRST_NUMBERS = List.of("1", "2", "3");
     private static final Pattern BREAK = Pattern.compile("(?U)[\\s.\\u00ad-]+");
@@ -110,7 +112,12 @@ final class PartRows {
 
     /** Whether it begins like "(1001)". Medical forms number their tables and single values so. */
     static boolean hasTableNumber(Row row) {
-        return TABLE_NUMBER.matcher(row.texts().get(0)).matches();
+        return TABLE_NUMBER.matcher(row.texts().get(0)).lookingAt();
+    }
+
+    /** The first number such as "(1001)" in a text. */
+    static Optional<String> tableNumber(String text) {
+        return TABLE_NUMBER.matcher(text).results().map(MatchResult::group).findFirst();
     }
 
     static boolean isMemo(Row row) {

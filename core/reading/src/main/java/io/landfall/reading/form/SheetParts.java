@@ -48,7 +48,7 @@ final class SheetParts {
                 continue;
             }
             boolean isNumbered = at > 0 && PartRows.isNumbering(rows.get(at - 1)) && PartRows.label(row) >= 0;
-            if ((!isNumbered && !PartRows.isLine(row)) || beginsTable(at)) {
+            if ((!isNumbered && !isLine(at)) || beginsTable(at)) {
                 continue;
             }
             if (isOpen && !isBelowSignature(at) && !isParticularBelow(at)) {
@@ -62,6 +62,28 @@ final class SheetParts {
             all.add(parts.get(at).endingAt(beforeFooter(parts.get(at), last)));
         }
         return all;
+    }
+
+    private boolean isLine(int at) {
+        return PartRows.isLine(rows.get(at)) && !endsHeader(at);
+    }
+
+    /**
+     * Whether a row stands between the header of the line codes and the numbers of the columns, or is that header. Its numbers, such as
+     * ages or grades, name columns.
+     */
+    private boolean endsHeader(int at) {
+        if (at + 1 >= rows.size() || !PartRows.isNumbering(rows.get(at + 1))) {
+            return false;
+        }
+        for (int upper = at; upper >= Math.max(end, at + 1 - MAX_HEADER_ROWS); upper--) {
+            Row row = rows.get(upper);
+            if (row.texts().stream().anyMatch(PartRows::namesLineCodes)) {
+                int label = PartRows.label(row);
+                return label >= 0 && rows.subList(upper + 1, at + 1).stream().allMatch(lower -> lower.isBlank(label));
+            }
+        }
+        return false;
     }
 
     /** The last line of a part. Signatures, particulars or a further caption are cut off if they would be read as a row. */
@@ -187,11 +209,12 @@ final class SheetParts {
         Row line = rows.get(at);
         int low = at - 1;
         while (low >= end
-                && !PartRows.isLine(rows.get(low))
+                && !endsHeader(low)
+                && !isLine(low)
                 && (PartRows.isNumbering(rows.get(low)) || !PartRows.isHeaderOf(rows.get(low), line))) {
             low--;
         }
-        if (low < end || PartRows.isLine(rows.get(low))) {
+        if (low < end || isLine(low)) {
             return false;
         }
         int high = headerStart(low, PartRows.label(line));
@@ -260,7 +283,7 @@ final class SheetParts {
         }
         int from = header;
         while (from > end
-                && rows.get(from - 1).filled() == 1
+                && (rows.get(from - 1).filled() == 1 || PartRows.hasTableNumber(rows.get(from - 1)))
                 && !PartRows.isSignature(rows.get(from - 1))
                 && (from == header || !isAfterGap(from))) {
             from--;
@@ -297,7 +320,24 @@ final class SheetParts {
                 rows.subList(top, bottom),
                 rows.subList(bottom, body),
                 rows.subList(body, last),
-                caption(rows.subList(start, top)));
+                numberedCaption(rows.subList(start, top)));
+    }
+
+    /** Tables for adults and children may differ only in a number such as "(2003)" below the caption. */
+    private String numberedCaption(List<Row> above) {
+        String caption = caption(above);
+        int at = above.size() - 1;
+        while (at >= 0 && !PartRows.hasTableNumber(above.get(at))) {
+            at--;
+        }
+        if (at < 0 || top == bottom) {
+            return caption;
+        }
+        if (caption.isEmpty() && at == 1) {
+            caption = HeaderKey.tidy(above.get(0).texts().get(0));
+        }
+        String number = PartRows.tableNumber(above.get(at).texts().get(0)).orElseThrow();
+        return caption.contains(number) ? caption : (caption + " " + number).strip();
     }
 
     /** At the top of a sheet, only the words of a caption distinguish it from the title of the form. */

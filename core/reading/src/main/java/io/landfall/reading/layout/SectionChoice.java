@@ -17,14 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says which section of a contract a part of a workbook is, by its headers, its lines and its caption. */
 final class SectionChoice {
 
     /** Of the three signs, each from 0 to 1. Naming columns alone give less. */
     private static final double MIN_LIKENESS = 0.9;
+
+    private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d{1,2}){0,3}");
 
     private final DatasetContract contract;
     private final List<FormSection> sections;
@@ -62,8 +67,12 @@ final class SectionChoice {
         return lines.stream().map(FixedForm::key).collect(Collectors.toSet());
     }
 
+    /** With its numbers, since two captions may differ in nothing else. */
     private static Set<String> words(String text) {
-        return Set.copyOf(List.of(Vocabulary.wordsOf(text).split(" ", -1)));
+        return Stream.concat(
+                        Stream.of(Vocabulary.wordsOf(text).split(" ", -1)),
+                        NUMBER.matcher(text).results().map(MatchResult::group))
+                .collect(Collectors.toSet());
     }
 
     private static double share(Set<String> some, Set<String> others) {
