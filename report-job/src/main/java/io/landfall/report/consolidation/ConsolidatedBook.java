@@ -20,6 +20,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ final class ConsolidatedBook {
     private static final int MAX_ROW_POINTS = 409;
     private static final int MAX_SHEET_PART = 14;
     private static final int NOTES_WIDTH = 95;
+    private static final Pattern LAST_NUMBER = Pattern.compile("(№ ?)?\\b\\d{1,4}[»\")]?$");
 
     private final XSSFWorkbook workbook = new XSSFWorkbook();
     private final CellStyle note = workbook.createCellStyle();
@@ -176,17 +178,23 @@ final class ConsolidatedBook {
 
     /** A long name is cut, and its ending is not. */
     private String unused(String wanted, String ending) {
-        String safe = WorkbookUtil.createSafeSheetName(wanted);
         for (int number = 1; ; number++) {
             String end = (number == 1 ? "" : " " + number) + ending;
-            String name = WorkbookUtil.createSafeSheetName(safe.substring(
-                                    0, Math.min(safe.length(), MAX_NAME_LENGTH - end.length()))
-                            .stripTrailing()
-                    + end);
+            String name = WorkbookUtil.createSafeSheetName(cut(wanted, MAX_NAME_LENGTH - end.length()) + end);
             if (workbook.getSheet(name) == null && !name.equalsIgnoreCase(notesName)) {
                 return name;
             }
         }
+    }
+
+    /** Schools and hospitals may differ only in the number at the end of their names, so it stays. */
+    private static String cut(String name, int length) {
+        if (name.length() <= length) {
+            return name.stripTrailing();
+        }
+        Matcher number = LAST_NUMBER.matcher(name);
+        String end = number.find() ? "…" + number.group() : "";
+        return name.substring(0, Math.max(0, length - end.length())).stripTrailing() + end;
     }
 
     /** Nothing is hidden: a line that one sender hides may have the figures of another. */

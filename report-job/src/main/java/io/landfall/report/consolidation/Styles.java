@@ -46,6 +46,10 @@ final class Styles {
         copy.setWrapText(style.getWrapText());
         copy.setIndention(style.getIndention());
         copy.setRotation(style.getRotation());
+        if (style instanceof XSSFCellStyle own && !own.getCoreXf().isSetApplyBorder()) {
+            // Files written by openpyxl lack this flag. Spreadsheets draw their borders, but POI reports none.
+            own.getCoreXf().setApplyBorder(true);
+        }
         copy.setBorderTop(style.getBorderTop());
         copy.setBorderBottom(style.getBorderBottom());
         copy.setBorderLeft(style.getBorderLeft());

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import javax.imageio.ImageIO;
+import org.apache.poi.ss.usermodel.BorderStyle;
 import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.ClientAnchor;
 import org.apache.poi.ss.usermodel.Sheet;
@@ -36,6 +37,8 @@ import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
+import org.apache.poi.xssf.usermodel.XSSFCellStyle;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,6 +172,34 @@ class FormSheetsTest {
 
         assertThat(TestSheets.lines(report(lender), 0))
                 .containsSequence("Opening|10|4", "Taken on|11|2", "Closing|12|6=C9+C10");
+    }
+
+    @Test
+    void aCutNameOfASheetKeepsTheSendersNumber() throws IOException {
+        SentBook lender = onSheets("North");
+        List<Design> designs = new LentLayout(lender, List.of(lender), sections())
+                .designs(this::total)
+                .toList();
+        ConsolidatedBook book = new ConsolidatedBook(designs, any -> Optional.empty(), (line, column) -> false, "en");
+
+        book.add("Городская детская больница № 1", any -> Map.of(), this::total, false);
+        book.add("Городская детская больница № 17", any -> Map.of(), this::total, false);
+
+        assertThat(names(book.finish("Staff", List.of())))
+                .anyMatch(name -> name.matches("Городская детская.*…№ 1, .+"))
+                .anyMatch(name -> name.matches("Городская детская.*…№ 17, .+"));
+    }
+
+    @Test
+    void keepsBordersThatLackTheirFlag() throws IOException {
+        try (XSSFWorkbook source = new XSSFWorkbook();
+                XSSFWorkbook target = new XSSFWorkbook()) {
+            XSSFCellStyle style = source.createCellStyle();
+            style.setBorderTop(BorderStyle.THIN);
+            style.getCoreXf().unsetApplyBorder();
+
+            assertThat(new Styles(source, target).like(style).getBorderTop()).isEqualTo(BorderStyle.THIN);
+        }
     }
 
     @Test

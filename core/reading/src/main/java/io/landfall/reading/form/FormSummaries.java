@@ -88,9 +88,8 @@ public final class FormSummaries {
      * "of which". A closing balance passes nothing on to its moves.
      */
     public static List<String> likeTheirTotal(Summary total, List<String> terms, Function<String, Summary> summaries) {
-        List<String> plain = terms.stream()
-                .filter(term -> summaries.apply(term) != total)
-                .toList();
+        List<String> plain =
+                terms.stream().filter(term -> summaries.apply(term) != total).toList();
         boolean areParts = plain.size() < terms.size()
                 && terms.stream().anyMatch(term -> Vocabulary.starts(Meaning.PART, term))
                 && plain.stream().allMatch(term -> summaries.apply(term) == Summary.SUM && !moves(term));
