@@ -32,7 +32,10 @@ final class FormTitle {
             + PeriodText.word("от|dated") + " \\d\\d?[. ]\\S+|(?<![\\d.,])20\\d\\d(?![.,]?\\d)");
 
     /** The code of the form or of its unit, behind the name of its classifier. Below that name, a code of ОКУД has 7 digits. */
-    private static final Pattern CLASSIFIED = Pattern.compile("(?isu).*ОК(?:УД|ЕИ)\\D*\\d+\\W*");
+    private static final Pattern CLASSIFIED = Pattern.compile("(?isu).*ОК(?:УД\\D*\\d+|ЕИ(?:\\D*+\\d{3}+)++)\\W*");
+
+    /** Medical forms number their tables so, and say beside the number whom a table counts: «(2003) дети 0-17 лет». */
+    private static final Pattern TABLE_NUMBER = Pattern.compile("\\(\\d{4}\\)");
 
     private static final Pattern FORM_CODE = Pattern.compile("0\\d{6}");
 
@@ -105,6 +108,7 @@ final class FormTitle {
     private boolean isPrintedWithNumbers(CellAddress at, String text) {
         boolean isCode = CLASSIFIED.matcher(left(at) + " " + text).matches()
                 || FORM_CODE.matcher(text).matches()
+                || TABLE_NUMBER.matcher(Sheets.row(form.texts(), at.getRow())).lookingAt()
                 || Sheets.row(form.texts(), at.getRow()).matches(Sheets.NUMBERING);
         boolean isInstruction = PLAIN_WORD.matcher(text).results().count() >= MIN_INSTRUCTION_WORDS
                 && !PeriodText.isIn(text)
@@ -122,7 +126,9 @@ final class FormTitle {
     /** Such a text stays with its number, as in "2. Movement of staff". */
     boolean namesSection(String text) {
         return form.contract().get(ContractKeys.FORM_SECTIONS).all().stream()
-                .anyMatch(section -> FixedForm.key(section.name()).equals(FixedForm.key(text)));
+                .flatMap(section -> Stream.of(
+                        section.name(), TABLE_NUMBER.matcher(section.name()).replaceAll("")))
+                .anyMatch(name -> FixedForm.key(name).equals(FixedForm.key(text)));
     }
 
     /** What remains of a cell below the table: who signs, but not the name. */

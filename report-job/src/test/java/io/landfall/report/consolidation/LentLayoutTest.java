@@ -134,6 +134,8 @@ class LentLayoutTest {
     @ValueSource(
             strings = {
                 "Код по ОКЕИ: тысяча рублей - 384",
+                "Коды по ОКЕИ: койка - 911; человек - 792",
+                "(2003)|(дети 0-17 лет)",
                 "Форма по ОКУД|0503999",
                 "Форма 0503999 с.2",
                 "Depots with more than 15 vehicles must send this form within 4 days"
