@@ -62,8 +62,12 @@ public final class BalanceDates {
                 Collections.min(bySender.values().stream().map(Days::first).toList());
         // A file with several periods may begin before the total does.
         LocalDate day = Collections.max(List.of(earliest, days.first()));
-        return remark(Message.of("totals.later-opening"), day, senders(Days::first, day::isBefore))
-                .flatMap(text -> withBalances(text, columns, rules::takesFirst));
+        return TotalRemarks.some(senders(Days::first, day::isBefore))
+                .flatMap(senders -> balances(columns, rules::takesFirst)
+                        .map(balances -> Message.of("totals.later-opening")
+                                .with("balances", balances)
+                                .with("day", day)
+                                .with("senders", senders)));
     }
 
     private Optional<Message> closing(Collection<String> columns) {
@@ -71,9 +75,14 @@ public final class BalanceDates {
                 Collections.max(bySender.values().stream().map(Days::last).toList());
         LocalDate day = Collections.min(List.of(latest, days.last()));
         List<Message> senders = senders(Days::last, own -> rules.periodOf(own) < rules.periodOf(day));
-        return remark(Message.of("totals.earlier-closing"), day, senders)
-                .flatMap(text -> withBalances(
-                        text, columns, (measure, line) -> !measure.isYearToDate() && rules.takesLast(measure, line)));
+        BiPredicate<Measure, String> closes =
+                (measure, line) -> !measure.isYearToDate() && rules.takesLast(measure, line);
+        return TotalRemarks.some(senders)
+                .flatMap(names -> balances(columns, closes)
+                        .map(balances -> Message.of("totals.earlier-closing")
+                                .with("balances", balances)
+                                .with("day", day)
+                                .with("senders", names)));
     }
 
     private List<Message> senders(Function<Days, LocalDate> end, Predicate<LocalDate> differs) {
@@ -83,17 +92,11 @@ public final class BalanceDates {
                 .toList();
     }
 
-    private static Optional<Message> remark(Message text, LocalDate day, List<Message> senders) {
-        return TotalRemarks.some(senders).map(names -> text.with("day", day).with("senders", names));
-    }
-
     /** Empty if the columns have no such balance. */
-    private Optional<Message> withBalances(
-            Message text, Collection<String> columns, BiPredicate<Measure, String> isBalance) {
+    private Optional<Message> balances(Collection<String> columns, BiPredicate<Measure, String> isBalance) {
         return TotalRemarks.names(rules.measures().stream()
-                        .filter(measure -> columns.contains(measure.column()))
-                        .flatMap(measure -> balances(measure, isBalance)))
-                .map(names -> text.with("balances", names));
+                .filter(measure -> columns.contains(measure.column()))
+                .flatMap(measure -> balances(measure, isBalance)));
     }
 
     /** The title of a column of balances, or else its lines that are balances. */
