@@ -177,10 +177,10 @@ class LentLayoutTest {
         Design design = design(sent(true, "North", FORM.replace(" for March 2026", "")), Optional.empty())
                 .orElseThrow();
 
-        assertThat(new SheetTexts(design, dated, Optional.of(QUARTER), Optional.empty(), "en")
+        assertThat(new SheetTexts(design, dated, Optional.of(QUARTER), Optional.empty(), "ru")
                         .ofAll()
                         .values())
-                .contains("Form 12 of costs (as of 2026-03-31)");
+                .contains("Form 12 of costs (на 31.03.2026)");
     }
 
     @Test
