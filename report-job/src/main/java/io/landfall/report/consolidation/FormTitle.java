@@ -109,11 +109,17 @@ final class FormTitle {
         boolean isCode = CLASSIFIED.matcher(left(at) + " " + text).matches()
                 || FORM_CODE.matcher(text).matches()
                 || TABLE_NUMBER.matcher(Sheets.row(form.texts(), at.getRow())).lookingAt()
-                || Sheets.row(form.texts(), at.getRow()).matches(Sheets.NUMBERING);
+                || isNumbering(at.getRow())
+                || (isNumbering(at.getRow() + 1) && !text.matches("\\P{L}*") && !PeriodText.isIn(text));
         boolean isInstruction = PLAIN_WORD.matcher(text).results().count() >= MIN_INSTRUCTION_WORDS
                 && !PeriodText.isIn(text)
                 && !NUMBER_OR_PERSON.matcher(text.replaceAll("\\d", "")).find();
         return (isCode || isInstruction) && isSharedWhole(text);
+    }
+
+    /** The row above such a one has headers, which may explain codes: "town - 1; village - 2". */
+    private boolean isNumbering(int row) {
+        return Sheets.row(form.texts(), row).matches(Sheets.NUMBERING);
     }
 
     /** Whether there is another sender, who has the same text. */

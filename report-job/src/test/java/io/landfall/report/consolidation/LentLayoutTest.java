@@ -149,6 +149,15 @@ class LentLayoutTest {
     }
 
     @Test
+    void keepsTheHeadersOfCodesAboveTheirNumbers() throws IOException {
+        String headers = "Place: town - 1|Repairs - 1|Hired - 2";
+        String form = FORM.replace("Depot:|North|777\nContact: Ann Lee|Phone: 777", headers + "\n1|2|3");
+
+        assertThat(TestSheets.lines(report(sent(true, "North", form), Optional.of(sent(true, "South", form))), 0))
+                .contains("Place: town - 1|Repairs - 1|Hired - 2");
+    }
+
+    @Test
     void dropsASentenceWithTheFigureOfOneSender() throws IOException {
         String form =
                 FORM.replace("Contact: Ann Lee|Phone: 777", "The costs include 777 for repairs that were paid late");
