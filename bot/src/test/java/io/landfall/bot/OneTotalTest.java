@@ -15,6 +15,8 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -299,6 +301,35 @@ class OneTotalTest {
         store("South", "2026-02-28T12:00", "", "('Wages', 90, null), ('Hired', null, 3), ('Left', null, 4)");
 
         assertThat(overview()).contains("Pay Fund Wages 110 Moves People Hired 5 Left 4");
+    }
+
+    @Test
+    void theTextsOfAFormStayTextOnPagesAndInQueries() throws Exception {
+        String text = "<script>=1+1 {{mark}} \"q\" '; --";
+        // YAML and SQL quote alike.
+        String quoted = "'" + text.replace("'", "''") + "'";
+        offices = new Offices(
+                folder,
+                CONTRACT.formatted("sums: [amount], total: amount").replace("North", quoted) + """
+                          - {property: landfall.series, value: additions}
+                          - {property: landfall.fixedForm, value: {by: [item], lines: [%1$s, Rent]}}
+                          - property: landfall.formSections
+                            value: [{name: %1$s, headers: {item: Line, amount: %1$s}, lines: [%1$s, Rent]}]
+                        """.formatted(quoted));
+        history = offices.lone.job.history(Offices.DATASET);
+        offices.sql("alter table landfall.climate_daily add booked timestamptz, add item text, add price bigint");
+        store(text, "2026-02-28T12:00", "", "(" + quoted + ", 20, 1), ('Rent', 7, 1)");
+        store("South", "2026-02-28T12:00", "", "(" + quoted + ", 90, 1), ('Rent', 8, 1)");
+
+        assertThat(overview()).contains("-- 110 Rent 15");
+        assertThat(totals("&unit=in-" + URLEncoder.encode(text, StandardCharsets.UTF_8)))
+                .contains("Total 2 110");
+        for (String page : List.of("/overview", "/edit", "/settings")) {
+            assertThat(offices.ask("GET", Offices.PAGE + page, "").body())
+                    .as(page)
+                    .contains("=1+1 {{mark}}")
+                    .doesNotContain("<script>=", "\"q\" '; --\"");
+        }
     }
 
     @Test

@@ -25,6 +25,8 @@ import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
 import io.landfall.totals.figure.FormColumns;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,9 +39,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.Workbook;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three forms of two senders, from the raw copies to the documents. The column {@code price} is a year to date. */
 class ConsolidatedTest {
@@ -216,6 +224,66 @@ class ConsolidatedTest {
                         "Cost|Paid",
                         "Rent|70",
                         "Fines|7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTextsOfAFormStayText(boolean hasRawCopy) throws IOException {
+        String text = "=1+1 <script> {{mark}} \"q\" '; --";
+        // YAML and SQL quote alike.
+        String opened = "'" + text.replace("'", "''");
+        history.apply(TestHistory.CONTRACT
+                        .replace("booked, category: item", "booked, sums: [quantity, price]")
+                        .replace("{name: South}, {name: East}", "{name: " + opened + " sender'}")
+                + """
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.fixedForm, value: {by: [item], lines: [%1$s line', Rice, %1$s memo']}}
+                  - property: landfall.formSections
+                    value:
+                      - {name: %1$s section', headers: {item: Item, quantity: Sold}, lines: [%1$s line', Rice]}
+                      - {name: For reference, headers: {item: '', price: ''}, lines: [%1$s memo']}
+                """.formatted(opened));
+        if (hasRawCopy) {
+            Table table = table(new Syntax(Syntax.Kind.SHEET, "", List.of(1, 5), "=1 '; --<b>", List.of()), 3, 2, 3);
+            Table memo = table(new Syntax(Syntax.Kind.SHEET, "", List.of(7, 7), "=1 '; --<b>", List.of()), 6, 2, 4);
+            keep(
+                    "raw/form",
+                    withTexts(text),
+                    new TableLayout(FileFormat.XLSX, "UTF-8", List.of(table, memo), Map.of()));
+        }
+        for (String sender : List.of("North", text + " sender")) {
+            history.accept(
+                    "f" + sender.length(),
+                    1,
+                    sender,
+                    "2026-01-31T12:00",
+                    opened + " line', 4, NULL",
+                    "'Rice', 2, NULL",
+                    opened + " memo', NULL, 50");
+        }
+
+        byte[] report = report("consolidated");
+
+        assertThat(TestSheets.lines(report, 0)).contains(text + " section", text + " line|8", text + " memo|100");
+        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report))) {
+            assertThat(book.getNumberOfSheets()).isGreaterThanOrEqualTo(3);
+            book.forEach(sheet ->
+                    sheet.forEach(row -> assertThat(row).noneMatch(cell -> cell.getCellType() == CellType.FORMULA)));
+        }
+    }
+
+    private static byte[] withTexts(String text) throws IOException {
+        byte[] plain = TestSheets.xlsx("Stock for January 2026\nsection\nItem|Sold\nline|1\nRice|1\n\nmemo|1");
+        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(plain));
+                ByteArrayOutputStream out = new ByteArrayOutputStream()) {
+            book.setSheetName(0, "=1 '; --<b>");
+            for (int row : List.of(1, 3, 6)) {
+                Cell label = book.getSheetAt(0).getRow(row).getCell(0);
+                label.setCellValue(text + " " + label.getStringCellValue());
+            }
+            book.write(out);
+            return out.toByteArray();
+        }
     }
 
     @Test

@@ -58,6 +58,20 @@ class FileTextTest {
     }
 
     @Test
+    void theTextsOfAFormStayText() {
+        String label = "<script> =1+1 {{mark}} {unit} '; --";
+        Message note = Message.of("section.unknown")
+                .with("sheet", label)
+                .with("line", 7)
+                .with("names", label);
+        String shown = "&lt;script&gt; =1+1 {{mark}} {unit} '; --";
+
+        assertThat(new HtmlText(Texts.in("en")).sentences(note).markup())
+                .containsSubsequence(shown, "from line 7", shown)
+                .doesNotContain("<script>");
+    }
+
+    @Test
     void showsTheVerdictOfARunOnceInTheFirstLine() {
         String text = text(TestEvents.judged(
                 FILE,
