@@ -15,6 +15,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -193,6 +194,29 @@ class FormVersionsTest {
                 .filteredOn(version -> version.stored().unusual())
                 .map(version -> version.name())
                 .containsExactly("South-May.csv");
+    }
+
+    @Test
+    void aFormInThousandsIsConvertedOrElseInDoubt() throws Exception {
+        forms.close();
+        forms = new CorrectedSales(
+                Files.createDirectory(scratch.resolve("units")),
+                CONTRACT.replace(", \"Trips, 9\"", "")
+                        .replace("schema:", "  - {property: landfall.titleUnit, value: EUR}\nschema:"));
+        String form =
+                "Depot: %s\nPeriod: May 2026\nin thousand EUR\n\nitem;code;fact\nCosts;1;%s\nWages, net;2;%s\nFuel;3;%s\n";
+
+        forms.send("North.csv", form.formatted("North", "13.4", "10.3", "3.1").getBytes(StandardCharsets.UTF_8));
+        answer(question(), "convert");
+        forms.send("South.csv", form.formatted("South", "97", "90", "7").getBytes(StandardCharsets.UTF_8));
+        answer(question(), "keep");
+
+        assertThat(forms.values("concat(depot, '|', code, '|', fact) AS id")).contains("North|1|13400", "South|1|97");
+        assertThat(forms.history().state().counting())
+                .hasSize(2)
+                .filteredOn(version -> version.stored().unusual())
+                .map(version -> version.name())
+                .containsExactly("South.csv");
     }
 
     @Test

@@ -2,11 +2,9 @@ package io.landfall.drafting.sample;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.contract.total.UnitTotals;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.source.UnreadableFileException;
@@ -14,6 +12,7 @@ import io.landfall.reading.form.FormBook;
 import io.landfall.reading.form.FormHead;
 import io.landfall.reading.form.FormPart;
 import io.landfall.reading.form.GuessedSections;
+import io.landfall.reading.form.LargeSheets;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.layout.TitleUnit;
 import io.landfall.reading.row.Frame;
@@ -65,6 +64,7 @@ public final class FoundSections {
     static List<Found> of(FileFormat format, Book book) throws IOException {
         FormBook form = FormBook.of(book);
         List<GuessedSections.Section> sections = GuessedSections.of(form);
+        LargeSheets.refuseForm(form);
         refuseTooLarge(sections);
         List<Found> found = new ArrayList<>();
         Set<String> names = new HashSet<>();
@@ -89,15 +89,9 @@ public final class FoundSections {
         if (sections.size() > FormSections.MAX) {
             throw FormBook.tooManySections();
         }
-        long lines = sections.stream()
+        FormBook.limitLines(sections.stream()
                 .flatMap(section -> section.forms().get(0).stream())
-                .flatMap(part -> part.lines().stream())
-                .map(FixedForm::key)
-                .distinct()
-                .count();
-        if (lines > UnitTotals.MAX_UNITS) {
-            throw FormBook.tooManyLines();
-        }
+                .toList());
     }
 
     private static String name(FormPart part, FormBook form, int number, String language) {

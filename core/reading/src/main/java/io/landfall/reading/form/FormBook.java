@@ -1,5 +1,6 @@
 package io.landfall.reading.form;
 
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.template.TemplateLayout;
@@ -8,9 +9,11 @@ import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.title.Title;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +95,31 @@ public record FormBook(
                 "too-many-rows", Message.of("section.too-many").with("max", FormSections.MAX));
     }
 
-    public static UnreadableFileException tooManyLines() {
+    private static UnreadableFileException tooManyLines() {
         return new UnreadableFileException(
                 "too-many-rows", Message.of("section.too-many-lines").with("max", UnitTotals.MAX_UNITS));
+    }
+
+    public static UnreadableFileException tooLarge(Sheet sheet) {
+        return new UnreadableFileException(
+                "too-many-rows",
+                Message.of("section.too-large")
+                        .with("sheet", Decisions.shown(sheet.name()))
+                        .with("rows", MAX_ROWS)
+                        .with("columns", MAX_COLUMNS)
+                        .with("max", UnitTotals.MAX_UNITS));
+    }
+
+    /** Refuses more lines in some of its parts than a form can have. */
+    public static void limitLines(Collection<FormPart> parts) throws UnreadableFileException {
+        long lines = parts.stream()
+                .flatMap(part -> part.lines().stream())
+                .map(FixedForm::key)
+                .distinct()
+                .count();
+        if (lines > UnitTotals.MAX_UNITS) {
+            throw tooManyLines();
+        }
     }
 
     /** The rows of the title sheets: those without a table that stand before the first one. */

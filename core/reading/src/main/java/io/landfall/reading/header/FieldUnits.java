@@ -192,7 +192,12 @@ public final class FieldUnits {
         return isChanged || !inHeader.isEmpty() ? inHeader : column.unit().orElse("");
     }
 
-    private boolean isConverted(Column column) {
+    /** Adds a conversion that a person has chosen for the unit of a title. */
+    public void convert(Column column, Conversion conversion) {
+        conversions.put(column.name(), conversion);
+    }
+
+    public boolean isConverted(Column column) {
         return conversions.containsKey(column.name());
     }
 

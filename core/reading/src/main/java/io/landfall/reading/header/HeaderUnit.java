@@ -115,13 +115,17 @@ public record HeaderUnit(String name, String unit) {
             return Optional.empty();
         }
         if (scale() != other.scale()) {
-            return Optional.of(new Conversion(thousands(scale()), BigDecimal.ZERO, thousands(other.scale())))
-                    .filter(any -> measure().equals(other.measure()));
+            return Optional.of(scaledTo(other)).filter(any -> measure().equals(other.measure()));
         }
         return Units.conversion(unit, other.unit)
                 .filter(conversion -> conversion.offset().signum() == 0
                         && unit.length() + other.unit.length() > 2
                         && !SummedHeaders.isNeverSummed(name));
+    }
+
+    /** The factor between the scales of both units, whatever they measure. */
+    public Conversion scaledTo(HeaderUnit other) {
+        return new Conversion(thousands(scale()), BigDecimal.ZERO, thousands(other.scale()));
     }
 
     /** Whether both state a unit, and their numbers can't stand in one column as they are. */

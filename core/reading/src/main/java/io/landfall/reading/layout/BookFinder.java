@@ -189,13 +189,13 @@ public final class BookFinder {
     }
 
     private Table table(int entry, SheetHead head) throws IOException {
-        return table(entry, head, Map.of());
+        return table(entry, head, TableFinder.FormTitle.NONE);
     }
 
     /** A section of a form has the values of the form's title. */
-    Table table(int entry, SheetHead head, Map<String, String> titles) throws IOException {
+    Table table(int entry, SheetHead head, TableFinder.FormTitle title) throws IOException {
         TitleParameters.add(parameters, head.parameters(), contract);
-        Table table = new TableFinder(new Terms(head.local(contract), decisions, terms.declared()), titles)
+        Table table = new TableFinder(new Terms(head.local(contract), decisions, terms.declared()), title)
                 .ofSheet(entry, head);
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
         IntPredicate isRow = line -> line >= table.lines().body() && !skipped.contains(line);

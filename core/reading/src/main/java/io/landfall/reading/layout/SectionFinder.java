@@ -17,6 +17,7 @@ import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.decision.Terms;
 import io.landfall.reading.form.FormBook;
 import io.landfall.reading.form.FormPart;
+import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.ColumnNames;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.question.LineQuestions;
@@ -71,9 +72,9 @@ final class SectionFinder {
         FormBook form = FormBook.of(book);
         Map<FormPart, FormSection> known = new LinkedHashMap<>();
         form.parts().forEach(part -> choice.of(part).ifPresent(section -> known.put(part, section)));
-        refuseOtherFile(form, known);
+        refuseTooLarge(form, known);
+        refuseOtherFile(known);
         askAboutOthers(book, form, known);
-        askAboutUnit(form, known);
         // The sheets of one workbook may be the forms of several months or senders.
         Map<List<Object>, List<Found>> filled = new LinkedHashMap<>();
         for (Map.Entry<FormPart, FormSection> each : known.entrySet()) {
@@ -92,7 +93,7 @@ final class SectionFinder {
             for (Found found : one) {
                 tables.addAll(decisions.onSheet(
                         form.titles().size() > 1 ? found.part().sheet().name() : "",
-                        () -> List.of(table(entry, found, dueLines(found, one)))));
+                        () -> List.of(table(entry, form, found, one))));
             }
         }
         return tables;
@@ -117,27 +118,36 @@ final class SectionFinder {
                 .sum();
     }
 
-    private void refuseOtherFile(FormBook form, Map<FormPart, FormSection> known) throws UnreadableFileException {
+    private void refuseOtherFile(Map<FormPart, FormSection> known) throws UnreadableFileException {
         if (known.keySet().stream().allMatch(FormPart::hasSingleValues)) {
-            throw form.tooLong().isEmpty()
-                    ? new UnreadableFileException(
-                            "missing-columns",
-                            Message.of("section.none")
-                                    .with(
-                                            "sections",
-                                            names(contract.get(ContractKeys.FORM_SECTIONS)
-                                                    .all())))
-                    : FormBook.tooManyLines();
+            throw new UnreadableFileException(
+                    "missing-columns",
+                    Message.of("section.none")
+                            .with(
+                                    "sections",
+                                    names(contract.get(ContractKeys.FORM_SECTIONS)
+                                            .all())));
         }
+    }
+
+    /** A large sheet beside a complete form may be left out. Otherwise the missing sections may be on it. */
+    private void refuseTooLarge(FormBook form, Map<FormPart, FormSection> known) throws UnreadableFileException {
+        if (!form.tooLong().isEmpty()
+                && !known.values()
+                        .containsAll(contract.get(ContractKeys.FORM_SECTIONS).all())) {
+            throw FormBook.tooLarge(form.tooLong().get(0));
+        }
+        if (form.parts().size() - known.size() > FormSections.MAX
+                || GuessedSections.of(form).size() > FormSections.MAX) {
+            throw FormBook.tooManySections();
+        }
+        FormBook.limitLines(known.keySet());
     }
 
     private void askAboutOthers(Book book, FormBook form, Map<FormPart, FormSection> known)
             throws UnreadableFileException {
         List<FormPart> unknown =
                 form.parts().stream().filter(part -> !known.containsKey(part)).toList();
-        if (unknown.size() > FormSections.MAX) {
-            throw FormBook.tooManySections();
-        }
         for (FormPart part : unknown) {
             List<String> names = part.hasSingleValues()
                     ? part.lines()
@@ -160,18 +170,11 @@ final class SectionFinder {
         }
     }
 
-    /** A draft declares the unit of the title sheet for each section that names none itself. */
-    private void askAboutUnit(FormBook form, Map<FormPart, FormSection> known) throws IOException {
-        Optional<TitleUnit> unit = TitleUnit.onCover(form);
-        if (unit.isEmpty()) {
-            return;
-        }
-        for (FormPart part : form.parts()) {
-            FormSection section = known.get(part);
-            if (section != null && TitleUnit.above(SheetHead.of(part).frame()).isEmpty()) {
-                TitleUnit.check(unit.get(), new Terms(choice.local(section, List.of()), decisions, terms.declared()));
-            }
-        }
+    /** The unit above the first table if it is not the declared one. It may hold for later sections, which then ask too. */
+    private Optional<TitleUnit> changedUnit(Found first) throws IOException {
+        Optional<TitleUnit> declared = TitleUnit.declared(choice.local(first.section(), List.of()));
+        return TitleUnit.above(SheetHead.of(first.part()).frame())
+                .filter(unit -> declared.filter(unit::differsFrom).isPresent());
     }
 
     private void askAboutMissing(List<Found> form) throws UnreadableFileException {
@@ -225,18 +228,33 @@ final class SectionFinder {
         return new FormSection(section.name(), headers, section.lines(), section.unit());
     }
 
-    private Table table(int entry, Found found, List<String> lines) throws IOException {
+    /** A section without a unit of its own takes that of the title sheet, or else a changed one of the first section. */
+    private Table table(int entry, FormBook book, Found found, List<Found> form) throws IOException {
         FormSection section = found.part().hasSingleValues()
                 ? named(found.section(), found.part())
                 : choice.widened(found.section(), found.part());
+        Optional<TitleUnit> changed = changedUnit(form.get(0));
+        if (changed.isPresent() && section.unit().isEmpty()) {
+            section = new FormSection(
+                    section.name(),
+                    section.headers(),
+                    section.lines(),
+                    form.get(0).section().unit());
+        }
+        Optional<TitleUnit> unit = TitleUnit.onCover(book).or(() -> changed);
+        return table(entry, found, section.withLines(dueLines(found, form)), unit);
+    }
+
+    private Table table(int entry, Found found, FormSection section, Optional<TitleUnit> unit) throws IOException {
         SheetHead head = SheetHead.of(found.part());
-        DatasetContract local = choice.local(section, lines);
+        DatasetContract local = choice.local(section, section.lines());
         Frame frame = found.part().hasSingleValues()
                 ? head.frame().withNames(List.copyOf(section.headers().values()))
                 : new ColumnNames(local).withoutGroups(head.frame());
 
         Map<String, String> titles = new HashMap<>(found.titles());
         contract.get(ContractKeys.FROM_SECTION).keySet().forEach(column -> titles.put(column, section.name()));
-        return new BookFinder(new Terms(local, decisions, terms.declared())).table(entry, head.with(frame), titles);
+        return new BookFinder(new Terms(local, decisions, terms.declared()))
+                .table(entry, head.with(frame), new TableFinder.FormTitle(titles, unit));
     }
 }

@@ -55,7 +55,17 @@ public final class TableFinder {
     private final DatasetContract contract;
     private final Decisions decisions;
     private final ColumnNames names;
-    private final Map<String, String> titleOfForm;
+    private final FormTitle titleOfForm;
+
+    /**
+     * What the title of a form says about one of its sections.
+     *
+     * @param values they take the place of those above its header
+     * @param unit it holds unless another one is above its header
+     */
+    record FormTitle(Map<String, String> values, Optional<TitleUnit> unit) {
+        static final FormTitle NONE = new FormTitle(Map.of(), Optional.empty());
+    }
 
     /** A frame with its rows of units, the column of each field, and the fields that the contract does not name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -73,11 +83,11 @@ public final class TableFinder {
     }
 
     public TableFinder(Terms terms) {
-        this(terms, Map.of());
+        this(terms, FormTitle.NONE);
     }
 
-    /** For a section of a form, which takes these values in place of those above its header. */
-    TableFinder(Terms terms, Map<String, String> titleOfForm) {
+    /** For a section of a form. */
+    TableFinder(Terms terms, FormTitle titleOfForm) {
         this.titleOfForm = titleOfForm;
         this.terms = terms;
         this.contract = terms.contract();
@@ -189,7 +199,7 @@ public final class TableFinder {
         Grid records = contract.csv().trailer().isEmpty() || head.syntax().kind() == Syntax.Kind.SHEET
                 ? body
                 : withoutLast(body, trailer);
-        TitleUnit.check(frame, terms);
+        checkUnit(columns);
         LineDecisions decided = decisions.lines(head.entry(), head.syntax().sheet());
         BodyReading reading = BodyReading.of(
                 SpannedNames.withTotalsInPlace(records, frame),
@@ -250,7 +260,22 @@ public final class TableFinder {
     }
 
     private Map<String, String> titles(Frame frame) throws IOException {
-        return titleOfForm.isEmpty() ? TitleColumns.values(PeriodAbove.titles(frame), terms) : titleOfForm;
+        return titleOfForm.values().isEmpty()
+                ? TitleColumns.values(PeriodAbove.titles(frame), terms)
+                : titleOfForm.values();
+    }
+
+    private void checkUnit(Columns columns) throws IOException {
+        Optional<TitleUnit> found = TitleUnit.above(columns.frame()).or(titleOfForm::unit);
+        if (found.isEmpty()) {
+            return;
+        }
+        Optional<TitleUnit> other = TitleUnit.declared(contract).filter(found.get()::differsFrom);
+        if (other.isPresent() && TotalRules.of(contract).form().isPresent()) {
+            new FormUnit(found.get(), other.get(), terms).settle(columns.frame(), columns.ofField(), columns.units());
+        } else {
+            TitleUnit.check(found.get(), terms);
+        }
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {

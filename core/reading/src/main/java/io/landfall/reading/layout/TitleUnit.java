@@ -2,11 +2,13 @@ package io.landfall.reading.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Conversion;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.decision.Terms;
 import io.landfall.reading.form.FormBook;
+import io.landfall.reading.header.HeaderUnit;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.question.TitleQuestions;
 import io.landfall.reading.row.Frame;
@@ -33,7 +35,7 @@ public record TitleUnit(String text, String scale, String measure) {
     private static final Pattern WORD = Pattern.compile("['’]000s?|\\p{L}+|\\d+|[%\\p{Sc}]");
 
     /** The first unit in some lines; one with a scale wins. */
-    private static Optional<TitleUnit> in(Collection<String> titles) {
+    static Optional<TitleUnit> in(Collection<String> titles) {
         return titles.stream()
                 .flatMap(PHRASE::splitAsStream)
                 .flatMap(phrase -> of(phrase.strip()).stream())
@@ -97,15 +99,18 @@ public record TitleUnit(String text, String scale, String measure) {
 
     /** Whether numbers in both units can't be added. */
     boolean differsFrom(TitleUnit other) {
-        return !scale.equals(other.scale)
-                || (!measure.isEmpty() && !other.measure.isEmpty() && !measure.equals(other.measure));
+        return !scale.equals(other.scale) || hasOtherMeasure(other);
     }
 
-    static void check(Frame frame, Terms terms) throws UnreadableFileException {
-        Optional<TitleUnit> found = above(frame);
-        if (found.isPresent()) {
-            check(found.get(), terms);
-        }
+    private boolean hasOtherMeasure(TitleUnit other) {
+        return !measure.isEmpty() && !other.measure.isEmpty() && !measure.equals(other.measure);
+    }
+
+    /** How its numbers become those of another unit; empty unless only their scales differ. */
+    Optional<Conversion> to(TitleUnit other) {
+        return hasOtherMeasure(other) || scale.equals(other.scale)
+                ? Optional.empty()
+                : Optional.of(new HeaderUnit("", text).scaledTo(new HeaderUnit("", other.text)));
     }
 
     /** Asks if a table has another unit than the contract, or a scale of which the contract knows nothing. */

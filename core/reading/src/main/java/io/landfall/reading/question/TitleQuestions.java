@@ -145,6 +145,26 @@ public final class TitleQuestions {
                 .asItIs(false);
     }
 
+    /**
+     * The question {@link #unit} for a table of a fixed form. Each section has its own, since its figures may be of another kind.
+     *
+     * @param conversion that of its columns, if they can be converted
+     */
+    public static Question unitOfForm(Question unit, Optional<String> section, Optional<Question> conversion) {
+        String scope = section.map(name -> Decisions.scope(List.of(unit.scope(), name)))
+                .orElse(unit.scope());
+        Entry entry =
+                Entry.of(Kind.UNIT, "", scope, conversion.map(Question::text).orElse(unit.text()));
+        if (conversion.isEmpty()) {
+            return entry.asItIs(false);
+        }
+        return entry.choice(
+                        ValueQuestions.CONVERT,
+                        conversion.get().choices().get(0).label())
+                .asItIs(true)
+                .withoutRecommendation();
+    }
+
     /** About a run that states another rate than its contract. */
     public static Question rate(String timeColumn, String found, String declared) {
         Message text = Message.of("run.other-rate").with("found", found).with("rate", declared);

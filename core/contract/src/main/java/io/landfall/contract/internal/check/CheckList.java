@@ -88,7 +88,7 @@ public record CheckList(List<Check> checks) {
                     .with("claim", claim(check.kind()))
                     .with("detail", check.detail());
         }
-        if (isOfAudit(check.detail()) || lacksItems(check.detail())) {
+        if (isOfAudit(check.detail()) || lacksItems(check.detail()) || isOfUnit(check.detail())) {
             return check.detail();
         }
         return switch (check.kind()) {
@@ -215,5 +215,10 @@ public record CheckList(List<Check> checks) {
                 .put("state", word(check.state()))
                 .put("detail", check.detail().ifAny().map(Message::english).orElse(null)));
         return json;
+    }
+
+    /** The check of a title also fails for its unit. */
+    private static boolean isOfUnit(Message detail) {
+        return hasCode(detail, "look.unconverted");
     }
 }
