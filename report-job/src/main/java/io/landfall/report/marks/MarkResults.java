@@ -221,6 +221,9 @@ final class MarkResults {
         if (value instanceof Value.Number number) {
             return Optional.of(isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()));
         }
+        if (value instanceof Value.Time time) {
+            return Optional.of(time.value());
+        }
         if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
             queries.addWarning(
                     Message.of("own-form.no-value").with("mark", mark.inner()).with("reason", missing.why()));

@@ -168,6 +168,10 @@ record AggregateParser(
     }
 
     private RowTerm value(Node call, Aggregate.Kind kind, Place place) {
+        boolean isEnd = kind == Aggregate.Kind.FIRST || kind == Aggregate.Kind.LAST;
+        if (isEnd && FigureParser.isName(call.part(0)) && place.section.isEmpty() && StoredTimes.isTime(anyColumn(call.part(0)))) {
+            return RowTerm.text(anyColumn(call.part(0)).name());
+        }
         RowTerm term = RowTerm.of(call.part(0), name -> RowTerm.of(read, columnAt(place, name)));
         if (term.columns().isEmpty() || term.type() == RowTerm.Type.TEST) {
             throw call.part(0).mistake(Message.of("figure.needs-numbers"));
@@ -250,7 +254,15 @@ record AggregateParser(
                 .with("hint", Phrases.didYouMean(written, known)));
     }
 
-    private Column column(Node node) {
+    private Column column(Node name) {
+        Column column = anyColumn(name);
+        if (StoredTimes.isTime(column)) {
+            throw (name.kind() == Kind.DATASET ? name.part(0) : name).mistake(Message.of("figure.no-times"));
+        }
+        return column;
+    }
+
+    private Column anyColumn(Node node) {
         if (!datasets.apply(node).dataset().equals(read.dataset())) {
             throw node.mistake(Message.of("figure.two-datasets"));
         }
@@ -266,10 +278,6 @@ record AggregateParser(
         if (found.size() > 1) {
             throw names.ambiguous(name.text(), found).at(name.token());
         }
-        Column column = read.columns().get(read.indexOf(found.get(0)));
-        if (column.type() instanceof ColumnType.Timestamp || column.type() instanceof ColumnType.Time) {
-            throw name.mistake(Message.of("figure.no-times"));
-        }
-        return column;
+        return read.columns().get(read.indexOf(found.get(0)));
     }
 }

@@ -175,7 +175,16 @@ final class Aggregation {
                 cells,
                 cell -> rules.total(
                         end, goesByRows ? cell.file().key() : "", part(cell).sum()));
-        return only(extremes(ends).map(input.term()::value));
+        return only(extremes(ends).map(this::read));
+    }
+
+    private Value read(String returned) {
+        return input.term()
+                .column()
+                .map(name -> rules.contract().columns().get(rules.contract().indexOf(name)))
+                .filter(StoredTimes::isTime)
+                .map(column -> StoredTimes.read(column, returned))
+                .orElseGet(() -> input.term().value(returned));
     }
 
     static Value only(Stream<Value> values) {

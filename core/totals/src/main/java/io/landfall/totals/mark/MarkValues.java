@@ -145,8 +145,11 @@ public record MarkValues(
         };
     }
 
-    /** A figure that gives a text, or the result of a condition. */
+    /** A figure that gives a text, a time, or the result of a condition. */
     public Optional<String> text(Value figure) {
+        if (figure instanceof Value.Time) {
+            return Optional.of(Value.inWords(figure, language));
+        }
         if (figure instanceof Value.Bool condition) {
             return Optional.of(written(Boolean.toString(condition.value()), language));
         }

@@ -182,6 +182,9 @@ public final class Evaluator {
         if (value instanceof Value.Bool bool) {
             return Boolean.toString(bool.value());
         }
+        if (value instanceof Value.Time time) {
+            return time.text();
+        }
         return value instanceof Value.Text text ? text.value() : "";
     }
 
@@ -194,7 +197,7 @@ public final class Evaluator {
     }
 
     /** A text without a unit may be a number, as a code or a parameter is. */
-    private static Value asNumber(Value value) {
+    public static Value asNumber(Value value) {
         if (value instanceof Value.Number || value instanceof Value.Missing) {
             return value;
         }

@@ -4,6 +4,9 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.Temporal;
 import java.util.Optional;
 
 /** What a figure or a part of it gives. */
@@ -26,6 +29,11 @@ public sealed interface Value {
         }
         if (value instanceof Bool condition) {
             return (condition.value() ? Message.of("edit.yes") : Message.of("edit.none")).in(language);
+        }
+        if (value instanceof Time time) {
+            return time.value() instanceof LocalDateTime
+                    ? Notation.in(language).value(time.text())
+                    : time.text().replace('.', language.equals("ru") ? ',' : '.');
         }
         return value instanceof Text text ? text.value() : "–";
     }
@@ -58,6 +66,20 @@ public sealed interface Value {
         @Override
         public Optional<BigDecimal> number() {
             return Optional.empty();
+        }
+    }
+
+    /** A {@code LocalDateTime} on the clock of its column, or a {@code LocalTime}. */
+    record Time(Temporal value) implements Value {
+        @Override
+        public Optional<BigDecimal> number() {
+            return Optional.empty();
+        }
+
+        /** Such as {@code 2026-05-14 10:47:40.26}. */
+        public String text() {
+            String clock = DateTimeFormatter.ISO_LOCAL_TIME.format(value);
+            return value instanceof LocalDateTime time ? time.toLocalDate() + " " + clock : clock;
         }
     }
 
