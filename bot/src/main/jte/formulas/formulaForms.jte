@@ -65,3 +65,15 @@
   </div>
   @template.formulas.help(texts, own, "formulas.syntax.figure")
 `)
+@template.formulas.dialog(texts = texts, name = "figure-limit", kind = "limit", hasPreview = true, content = @`
+  !{Vocabulary own = Vocabulary.ofFigures(items.contract(), List.of(), texts);}
+  <p class="hint">${texts.get("formulas.about.figure-limit")}</p>
+  <div class="fields" data-vocabulary="${Json.text(own)}">
+    @template.formulas.formula(texts, "formula", "run")
+    @template.formulas.field(texts, "atLeast", false)
+    @template.formulas.field(texts, "atMost", false)
+    @template.formulas.field(texts, "gap", false)
+  </div>
+  <p class="hint">${texts.get("formulas.hint.bound")} ${texts.get("formulas.hint.gap")}</p>
+  @template.formulas.help(texts, own, "formulas.syntax.figure")
+`)

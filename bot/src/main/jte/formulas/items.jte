@@ -14,7 +14,7 @@
   @for(ItemKind kind : List.of(ItemKind.SPIKES, ItemKind.PHASES, ItemKind.LIMIT, ItemKind.BOUNDS))
     !{boolean isUsed = !items.of(kind).isEmpty();}
     @if(items.isRecording() || (isUsed && kind != ItemKind.BOUNDS))
-      @template.formulas.section(texts, items, kind, kind.equals(ItemKind.PHASES) && isUsed ? List.of() : List.of(kind.word()))
+      @template.formulas.section(texts, items, kind, kind.equals(ItemKind.PHASES) && isUsed ? List.of() : kind.forms())
     @endif
   @endfor
   @template.formulas.section(texts, items, ItemKind.FIGURE, List.of("figure"))

@@ -56,7 +56,7 @@
     @endif
     @template.formulas.field(texts, "gap", false)
   </div>
-  <p class="hint">${texts.get("formulas.hint.limit")} ${texts.get("formulas.hint.gap")}</p>
+  <p class="hint">${texts.get("formulas.hint.limit")} ${texts.get("formulas.hint.bound")} ${texts.get("formulas.hint.gap")}</p>
 `)
 @template.formulas.dialog(texts = texts, name = "bounds", kind = "bounds", hasPreview = true, content = @`
   <p class="message warning">${texts.get("formulas.about.bounds")}</p>

@@ -19,7 +19,7 @@
           @if(!item.formula().isEmpty())<code>${texts.formula(item.formula())}</code>@endif
           @if(!item.words().isEmpty())<small><bdi>${item.words()}</bdi></small>@endif
         </div>
-        <button id="change-${id}" data-open="${kind.word()}" aria-describedby="item-${id}">${texts.get("formulas.change")}</button>
+        <button id="change-${id}" data-open="${items.formOf(kind, item)}" aria-describedby="item-${id}">${texts.get("formulas.change")}</button>
         @if(kind != ItemKind.TIME && kind != ItemKind.CHANNELS)
           <button class="quiet" data-remove="${kind.word()}" aria-describedby="item-${id}">${texts.get("editor.remove")}</button>
         @endif

@@ -252,7 +252,8 @@ final class FormulasInTheBrowserTest {
                 points,
                 true,
                 List.of(new FormulaPreview.Span("нагрев", 1, 3)),
-                List.of(new FormulaPreview.Exceedance(3, 4, 4, 8)));
+                List.of(new FormulaPreview.Exceedance(3, 4, 4, 8)),
+                List.of(7.0));
         return new FormulaPreview(
                 "monday.csv",
                 Map.of("lever", "0.4"),

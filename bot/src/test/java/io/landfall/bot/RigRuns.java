@@ -58,8 +58,8 @@ final class RigRuns {
               1772409570000 + 100 * i, least(i * 20, 3000, (599 - i) * 30),
               CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 6 THEN -9999 WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
               CASE WHEN i %% 10 = 0 THEN 60 + i / 20.0 END, %1$s, i + 1 FROM generate_series(599, 0, -1) AS i;
-            INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, %1$s),
-              (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, %1$s);
+            INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, NULL, NULL, %1$s),
+              (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, NULL, NULL, %1$s);
             INSERT INTO landfall.rig_exceedances SELECT 1, 'force', 401, 402, 401, 40 + %2$s, 40.1 + %2$s, 40 + %2$s, %2$s, %1$s WHERE %2$s > %3$s""";
 
     private final NameNodeStub hdfs;

@@ -127,9 +127,7 @@ final class TestRuns {
             TestWarehouse.sql(
                     "CREATE TABLE t (%s); INSERT INTO t %s; COPY (SELECT *, '%s' AS _file_id, 1 AS _generation FROM t) TO '%s'"
                             .formatted(
-                                    hasCoverage
-                                            ? table.columns()
-                                            : table.columns().replaceFirst(", allowed_gap_s.*", ""),
+                                    columns(table, query, hasCoverage),
                                     query,
                                     file.fileId(),
                                     warehouse.root().resolve(path)));
@@ -156,5 +154,12 @@ final class TestRuns {
 
     static Path workbook(Path document) {
         return Path.of(document.toString().replace(".docx", ".xlsx"));
+    }
+
+    /** Those that 1.2 or 1.3 has stored, unless the query names newer ones. */
+    private static String columns(ResultTable table, String query, boolean hasCoverage) {
+        return query.contains("_formula")
+                ? table.columns()
+                : table.columns().replaceFirst(hasCoverage ? ", at_least_formula.*" : ", allowed_gap_s.*", "");
     }
 }

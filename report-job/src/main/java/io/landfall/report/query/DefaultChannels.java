@@ -2,7 +2,6 @@ package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.form.FormFile;
-import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.report.curated.PartReader;
 import io.landfall.report.query.source.ReportSource;
@@ -28,9 +27,7 @@ final class DefaultChannels {
                 || source.binding().options().containsKey(OPTION)) {
             return source;
         }
-        List<String> limited = source.contract().evaluation().limits().stream()
-                .map(Limit::column)
-                .toList();
+        List<String> limited = source.contract().evaluation().limited();
         List<String> computed = source.contract().evaluation().computed();
         Set<String> varying = source.sealed().stream()
                 .limit(MAX_SAMPLED_FILES)

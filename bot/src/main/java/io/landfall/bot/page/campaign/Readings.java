@@ -50,7 +50,7 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
         return when.x()
                 .map(this::clock)
                 .or(() -> when.seconds().map(this::seconds))
-                .orElseGet(() -> texts.get("campaign.row", when.row()));
+                .orElseGet(() -> when.row() > 0 ? texts.get("campaign.row", when.row()) : "–");
     }
 
     public String seconds(double seconds) {
@@ -87,7 +87,14 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
     /** What a limit demands, without its channel. */
     public String demand(RunLimits.Judged limit) {
         Optional<String> phase = Optional.of(limit.phase()).filter(name -> !name.isEmpty());
-        LimitWords words = new LimitWords(limit.atLeast(), limit.atMost(), limit.seconds(), phase, limit.allowedGap());
+        LimitWords words = new LimitWords(
+                limit.atLeast(),
+                limit.atMost(),
+                limit.seconds(),
+                phase,
+                limit.allowedGap(),
+                limit.atLeastFormula(),
+                limit.atMostFormula());
         return texts.said(words.whole());
     }
 }

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.drafting.value.CleanNames;
+import io.landfall.totals.figure.Figure;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,11 +52,14 @@ final class ItemEdits {
         switch (form.kind()) {
             case TIME -> item.time();
             case FORMULA -> item.formula();
-            case FIGURE -> item.edits.add(FigureEdits.of(form, values.contract(), others));
+            case FIGURE -> item.edits.addAll(FigureEdits.of(form, values, others));
             case SPIKES -> item.spikes();
             case PHASES -> item.phases();
             case RULE -> item.subject = "rule:" + item.inList(Attribute.RULES, form.key(), item::rule);
-            case LIMIT -> item.subject = "limit:" + item.inList(Attribute.LIMITS, form.key(), item::limit);
+            case LIMIT ->
+                item.subject = "limit:"
+                        + item.inList(
+                                Attribute.LIMITS, form.key(), form.limitsFigure() ? item::figureLimit : item::limit);
             case BOUNDS -> item.bounds();
             case CHANNELS -> item.channels();
         }
@@ -239,19 +243,41 @@ final class ItemEdits {
         return limit;
     }
 
+    private Map<String, Object> figureLimit() {
+        String formula = form.required("formula");
+        Figure.parse(formula, contract, List.of());
+        Map<String, Object> limit = new LinkedHashMap<>(Map.of("figure", formula));
+        limit.putAll(range());
+        form.number("gap").ifPresent(any -> limit.put("gap", form.positive("gap")));
+        return limit;
+    }
+
     private Map<String, Object> range() {
-        Optional<BigDecimal> least = form.number("atLeast");
-        Optional<BigDecimal> most = form.number("atMost");
-        if (least.isEmpty() && most.isEmpty()) {
+        Map<String, Object> range = new LinkedHashMap<>();
+        Stream.of("atLeast", "atMost").forEach(side -> bound(side).ifPresent(bound -> range.put(side, bound)));
+        if (range.isEmpty()) {
             throw form.refusal("range");
         }
-        if (least.isPresent() && most.isPresent() && least.get().compareTo(most.get()) > 0) {
+        if (range.get("atLeast") instanceof BigDecimal least
+                && range.get("atMost") instanceof BigDecimal most
+                && least.compareTo(most) > 0) {
             throw form.refusal("order");
         }
-        Map<String, Object> range = new LinkedHashMap<>();
-        least.ifPresent(bound -> range.put("atLeast", bound));
-        most.ifPresent(bound -> range.put("atMost", bound));
         return range;
+    }
+
+    /** A number; that of a limit may be a formula of parameters. */
+    private Optional<?> bound(String side) {
+        Optional<String> formula = form.boundFormula(side).filter(any -> form.kind() == ItemKind.LIMIT);
+        if (formula.isEmpty()) {
+            return form.number(side);
+        }
+        if (FormulaText.names(formula.get()).stream()
+                .anyMatch(name -> !contract.formulaNames().find(name).isEmpty())) {
+            throw form.refusal("bound", formula.get());
+        }
+        Figure.parse(formula.get(), contract, List.of());
+        return formula;
     }
 
     /** Appends, replaces or removes an item of a list, and returns its number from 1. */

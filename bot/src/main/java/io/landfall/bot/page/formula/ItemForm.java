@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -74,6 +75,16 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
         return Optional.of(new BigDecimal(plain));
     }
 
+    /** A bound of a limit, if it is a formula of parameters and not a number. */
+    Optional<String> boundFormula(String name) {
+        return Optional.of(text(name)).filter(text -> text.contains("["));
+    }
+
+    /** Whether it is the form of a limit on a figure. */
+    boolean limitsFigure() {
+        return kind() == ItemKind.LIMIT && fields.containsKey("formula");
+    }
+
     BigDecimal positive(String name) {
         return number(name).filter(number -> number.signum() > 0).orElseThrow(() -> refusal("positive", label(name)));
     }
@@ -85,7 +96,12 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
 
     /** The first of its formulas in which a comma has two meanings. */
     Optional<String> ambiguous() {
-        return Stream.concat(all("formula").stream(), all("when").stream())
+        return Stream.of(
+                        all("formula").stream(),
+                        all("when").stream(),
+                        boundFormula("atLeast").stream(),
+                        boundFormula("atMost").stream())
+                .flatMap(Function.identity())
                 .filter(formula -> TwoReadings.of(formula).isPresent())
                 .findFirst();
     }

@@ -1,5 +1,6 @@
 package io.landfall.bot.page.formula;
 
+import java.util.List;
 import java.util.Locale;
 
 /** What the page lists. Each kind has a small form. */
@@ -17,6 +18,11 @@ public enum ItemKind {
     /** The minimum and maximum of a column, which reject the row. */
     BOUNDS,
     CHANNELS;
+
+    /** The names of the forms that add a step or a limit of a recording. */
+    public List<String> forms() {
+        return this == LIMIT ? List.of(word(), "figure-limit") : List.of(word());
+    }
 
     /** Its name in forms and in the keys of texts. */
     public String word() {

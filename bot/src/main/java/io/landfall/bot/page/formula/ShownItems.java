@@ -82,6 +82,11 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
         };
     }
 
+    /** The name of the form that changes an item. */
+    public String formOf(ItemKind kind, Item item) {
+        return kind == ItemKind.LIMIT && !"".equals(item.fields().get("formula")) ? "figure-limit" : kind.word();
+    }
+
     /** The titles of the columns of numbers by their names, without the time of a recording. */
     public Map<String, String> channels(boolean withComputed) {
         Optional<Recording> recording = Recording.of(contract());
@@ -209,8 +214,9 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
                 "",
                 Map.of(
                         "column", limit.column(),
-                        "atLeast", limit.atLeast().map(this::typed).orElse(""),
-                        "atMost", limit.atMost().map(this::typed).orElse(""),
+                        "formula", limit.formulas().figure().map(texts::formula).orElse(""),
+                        "atLeast", typed(limit.atLeast(), limit.formulas().atLeast()),
+                        "atMost", typed(limit.atMost(), limit.formulas().atMost()),
                         "seconds", typed(limit.seconds()),
                         "gap", limit.gap().map(this::typed).orElse(""),
                         "phase", limit.phase().orElse("")));
@@ -232,6 +238,10 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
     private String title(String name) {
         int index = contract().indexOf(name);
         return index < 0 ? name : contract().columns().get(index).titleWithUnit();
+    }
+
+    private String typed(Optional<BigDecimal> bound, Optional<String> formula) {
+        return bound.map(this::typed).or(() -> formula.map(texts::formula)).orElse("");
     }
 
     private String typed(BigDecimal number) {

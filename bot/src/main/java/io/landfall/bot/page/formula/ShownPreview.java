@@ -141,13 +141,22 @@ public final class ShownPreview {
             case PHASES -> texts.get("formulas.gives.phases", result.phases().size(), counts.empty());
             case RULE -> texts.get("formulas.gives.rule", counts.broken(), counts.empty());
             case BOUNDS -> texts.get("formulas.gives.bounds", counts.broken());
-            case LIMIT ->
-                counts.empty() == counts.rows() || lacksPhase(result)
-                        ? texts.get("formulas.gives.no-readings")
-                        : texts.get("formulas.gives.limit", result.exceedances().size());
+            case LIMIT -> ofLimit(result);
             case TIME, CHANNELS, FIGURE -> throw new IllegalStateException(form.kind() + " has no preview of rows");
         };
         return (texts.get("formulas.gives.file", preview.file(), counts.rows()) + " " + found).strip();
+    }
+
+    private String ofLimit(FormulaPreview.Result result) {
+        if (result.counts().empty() == result.counts().rows() || lacksPhase(result)) {
+            return texts.get("formulas.gives.no-readings");
+        }
+        if (!form.limitsFigure()) {
+            return texts.get("formulas.gives.limit", result.exceedances().size());
+        }
+        String value = cell(result.rows().get(0).values().get(0));
+        return texts.get(
+                result.counts().broken() > 0 ? "formulas.gives.figure-beyond" : "formulas.gives.figure-within", value);
     }
 
     private boolean lacksPhase(FormulaPreview.Result result) {
@@ -202,9 +211,11 @@ public final class ShownPreview {
     }
 
     private Map<String, Object> panel(String title, FormulaPreview.Result result) {
-        List<Map<String, Object>> limits = Stream.of("atLeast", "atMost")
-                .flatMap(name -> form.number(name).stream())
-                .map(value -> Map.<String, Object>of("value", value, "phase", form.text("phase")))
+        Stream<? extends Number> bounds = form.kind() == ItemKind.LIMIT
+                ? result.bounds().stream()
+                : Stream.of("atLeast", "atMost").flatMap(name -> form.number(name).stream());
+        List<Map<String, Object>> limits = bounds.map(
+                        value -> Map.<String, Object>of("value", value, "phase", form.text("phase")))
                 .toList();
         return Map.of("title", title, "limits", limits, "exceedances", result.exceedances());
     }

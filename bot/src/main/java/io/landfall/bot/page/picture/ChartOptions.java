@@ -2,7 +2,6 @@ package io.landfall.bot.page.picture;
 
 import io.landfall.bot.state.totals.Field;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.recording.Recording;
 import java.sql.SQLException;
 import java.util.List;
@@ -46,7 +45,7 @@ public record ChartOptions(
 
     /** The channels that a recording's pages start with: those with limits, then those of its report. */
     public static List<String> ticked(DatasetContract contract) {
-        Stream<String> limited = contract.evaluation().limits().stream().map(Limit::column);
+        Stream<String> limited = contract.evaluation().limited().stream();
         return Stream.concat(limited, Recording.of(contract).map(Recording::plots).orElse(List.of()).stream())
                 .distinct()
                 .limit(MAX_PICKED)

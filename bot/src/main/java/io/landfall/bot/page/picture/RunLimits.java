@@ -9,11 +9,12 @@ import java.util.Optional;
 
 /** Reads the limits that one run was judged by, and its exceedances, as the SQL step has stored them. */
 public final class RunLimits {
-    /** The columns of coverage are read as JSON, since a table that only 1.2 has written lacks them. */
+    /** The newer columns are read as JSON, since a table that only 1.2 or 1.3 has written lacks some. */
     private static final String LIMITS = """
             WITH _found AS (SELECT number, column_name, at_least, at_most, seconds, coalesce(phase, ''), verdict, exceedances, _new.*
               FROM %s AS _limit, jsonb_to_record(to_jsonb(_limit))
-              AS _new(allowed_gap_s float8, worst float8, measured_share float8, longest_gap_s float8, worst_row bigint, worst_s float8)
+              AS _new(allowed_gap_s float8, worst float8, measured_share float8, longest_gap_s float8, at_least_formula text, at_most_formula text,
+                worst_row bigint, worst_s float8)
               WHERE %s)
             SELECT *, ((%s)::jsonb ->> worst_row::text)::float8 FROM _found ORDER BY number""";
 
@@ -50,7 +51,9 @@ public final class RunLimits {
             Verdict verdict,
             long exceedances,
             Optional<Double> allowedGap,
-            Measured measured) {}
+            Measured measured,
+            Optional<String> atLeastFormula,
+            Optional<String> atMostFormula) {}
 
     /**
      * What was measured of a limit; all is empty for a run that 1.2 has judged.
@@ -64,6 +67,7 @@ public final class RunLimits {
     /**
      * When something happened.
      *
+     * @param row 0 for a figure, which has no time
      * @param x on the time axis; empty if the row has no time or is not published
      */
     public record When(long row, Optional<Double> seconds, Optional<Double> x) {}
@@ -102,9 +106,11 @@ public final class RunLimits {
                                 number(row, 9),
                                 new Measured(
                                         number(row, 10),
-                                        Optional.of(when(row, 13)).filter(at -> at.row() > 0),
+                                        Optional.of(when(row, 15)).filter(at -> at.row() > 0),
                                         number(row, 11),
-                                        number(row, 12))));
+                                        number(row, 12)),
+                                Optional.ofNullable(row.getString(13)),
+                                Optional.ofNullable(row.getString(14))));
     }
 
     /** The first ones. */

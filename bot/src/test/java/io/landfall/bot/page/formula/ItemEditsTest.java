@@ -69,6 +69,21 @@ final class ItemEditsTest {
     }
 
     @Test
+    void aLimitFollowsItsFigureAndKeepsIt() {
+        send("kind=figure&figure=Peak&formula=MAX([Flow])");
+        send("kind=limit&formula=[Peak]&atLeast=1,5&atMost=0.3 * [Rated flow]");
+        send("kind=figure&key=0&figure=Top&formula=MAX([Flow])");
+
+        ShownItems items = new ShownItems(unsaved().now(), texts);
+        ShownItems.Item limit = items.of(ItemKind.LIMIT).get(0);
+        assertThat(limit.title()).isEqualTo("Top (at least 1.5, at most 0.3 * [Rated flow])");
+        assertThat(limit.fields()).containsEntry("formula", "[Top]").containsEntry("atMost", "0.3 * [Rated flow]");
+        assertThat(items.formOf(ItemKind.LIMIT, limit)).isEqualTo("figure-limit");
+        assertThatThrownBy(() -> send("kind=figure&key=0&remove=true"))
+                .hasMessageContaining("A limit uses this figure");
+    }
+
+    @Test
     void formulasAndLimitsFollowWhatIsRenamedBeforeItIsSaved() {
         send("kind=formula&title=Power&formula=[Flow] * 2");
         send("kind=phases&title=Mode&was=&phase=idle&when=[Power] < 1&was=&phase=busy&when=");
@@ -153,6 +168,7 @@ final class ItemEditsTest {
             kind=limit&column=flow&atMost=2&gap=0 | above 0
             kind=formula&title=Level&formula=LOG([Flow]*2,5) | LOG([Flow]*2.5)
             kind=figure&figure=flow&formula=MAX([Flow]) | Choose another name
+            kind=limit&column=flow&atMost=2 * [Head] | reads a column
             kind=channels | at least one
             """)
     void refusesAWrongFieldWithItsRemedy(String fields, String reason) {

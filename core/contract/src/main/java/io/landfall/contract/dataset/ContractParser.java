@@ -9,6 +9,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
+import io.landfall.contract.text.Sha256;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,13 +43,13 @@ final class ContractParser {
     /**
      * Parses a document.
      *
-     * @param sha256 of the document's bytes, in hex
+     * @param whole the document's bytes
      * @param sql what the contract's SQL file says
      * @param lists tables that lie beside the contract, as CSV, by name
      * @throws InvalidContractException with every problem, in the order of the file
      */
     static DatasetContract read(
-            ContractDocument document, String sha256, Optional<String> sql, Map<String, String> lists) {
+            ContractDocument document, byte[] whole, Optional<String> sql, Map<String, String> lists) {
         ContractProblems problems = new ContractProblems(document);
         ColumnsParser.lowerNames(document);
         Variables.refuse(document, problems);
@@ -82,7 +83,8 @@ final class ContractParser {
         Map<String, ColumnType> types = types(columns);
         List<PreprocessStep> steps =
                 PreprocessStepsParser.read(document, problems, properties.value(PREPROCESS), names, types);
-        Optional<ContractSql> allSql = ContractSqlParser.read(document, problems, properties, sql, lists, columns);
+        Optional<ContractSql> allSql =
+                ContractSqlParser.read(document, problems, properties, sql, lists, columns, whole);
         Optional<ReportBinding> report = ReportBindingParser.read(
                 document,
                 problems,
@@ -112,7 +114,7 @@ final class ContractParser {
                 id,
                 document.root().path("name").asText(id),
                 document.root().path("version").asText(),
-                sha256,
+                Sha256.hex(whole),
                 arrival,
                 format,
                 sheet.or(() -> array),

@@ -3,7 +3,6 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.text.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +68,7 @@ public final class ContractReader {
                 tables.put(table, ContractYaml.decode(name.replace(SUFFIX, "." + table + TABLE_SUFFIX), content));
             }
         }
-        return ContractParser.read(ContractYaml.read(name, yaml), Sha256.hex(document), sql, tables);
+        return ContractParser.read(ContractYaml.read(name, yaml), document, sql, tables);
     }
 
     /**

@@ -53,6 +53,7 @@ final class ContractSqlParser {
      *
      * @param text of the file beside it
      * @param lists tables beside it
+     * @param whole the bytes of the document
      */
     static Optional<ContractSql> read(
             ContractDocument document,
@@ -60,7 +61,8 @@ final class ContractSqlParser {
             CustomProperties properties,
             Optional<String> text,
             Map<String, String> lists,
-            List<Column> declared) {
+            List<Column> declared,
+            byte[] whole) {
         ContractSqlParser parser = new ContractSqlParser(document, problems);
         List<String> datasets = parser.datasets(properties.value(READS));
         ContractSql sql = new ContractSql(
@@ -70,7 +72,7 @@ final class ContractSqlParser {
         if (!isUsed && !datasets.isEmpty()) {
             problems.value(properties.value(READS), "needs SQL beside the contract that reads them");
         }
-        Evaluation evaluation = new EvaluationParser(document, problems, declared).read(properties, sql);
+        Evaluation evaluation = new EvaluationParser(document, problems, declared).read(properties, sql, whole);
         if (!evaluation.isEmpty()) {
             return Optional.of(sql.with(evaluation));
         }

@@ -1,14 +1,17 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.formula.Spikes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,18 +36,40 @@ final class EvaluationParser {
         declared.forEach(column -> columns.put(column.name(), column));
     }
 
-    /** Reads all. With SQL beside the contract, a limit may be on a column that only the SQL adds. */
-    Evaluation read(CustomProperties properties, ContractSql sql) {
+    /**
+     * Reads all. With SQL beside the contract, a limit may be on a column that only the SQL adds.
+     *
+     * @param whole the bytes of the document
+     */
+    Evaluation read(CustomProperties properties, ContractSql sql, byte[] whole) {
         for (JsonPointer place : items(COLUMNS)) {
             text(place, "name").map(columns::get).ifPresent(column -> column(place, column));
         }
         List<Rule> rules =
                 items(properties.value(Rule.PROPERTY)).stream().map(this::rule).toList();
-        List<Limit> limits = items(properties.value(Limit.PROPERTY)).stream()
-                .map(place -> limit(place, sql))
-                .toList();
-        return new Evaluation(formulas, phases, spikes, rules, limits, Map.of())
+        List<Limit> limits = limits(properties, sql);
+        Optional<String> forFigures =
+                limits.stream().allMatch(limit -> limit.formulas().own().isEmpty())
+                        ? Optional.empty()
+                        : Optional.of(Base64.getEncoder().encodeToString(whole));
+        return new Evaluation(formulas, phases, spikes, rules, limits, Map.of(), forFigures)
                 .resolved(Column.formulaNames(columns.values()));
+    }
+
+    private List<Limit> limits(CustomProperties properties, ContractSql sql) {
+        List<String> phaseNames = phases.stream()
+                .flatMap(each -> each.list().stream())
+                .map(Phases.Phase::name)
+                .toList();
+        List<NamedFigure> figures = items(properties.value(NamedFigure.PROPERTY)).stream()
+                .map(place -> new NamedFigure(
+                        text(place, "name").orElse("").strip(),
+                        text(place, "formula").orElse("")))
+                .toList();
+        LimitParser parser = new LimitParser(document, problems, columns, phaseNames, figures, sql);
+        return items(properties.value(Limit.PROPERTY)).stream()
+                .map(parser::read)
+                .toList();
     }
 
     private void column(JsonPointer place, Column column) {
@@ -110,37 +135,6 @@ final class EvaluationParser {
                 !text(place, "broken").orElse("").equals("warn"));
     }
 
-    private Limit limit(JsonPointer place, ContractSql sql) {
-        String name = text(place, "column").orElse("");
-        Column column = columns.get(name);
-        if (column == null ? !sql.mayAdd(name) : !column.type().isNumber()) {
-            problems.value(
-                    place.appendProperty("column"),
-                    MessageExcerpt.quoted(name) + " is not a column of numbers"
-                            + (column == null ? NearestName.hint(name, columns.keySet()) : ""));
-        }
-        Optional<BigDecimal> least = number(place, "atLeast");
-        Optional<BigDecimal> most = number(place, "atMost");
-        if (least.isEmpty() && most.isEmpty()) {
-            problems.missing(place, "atMost", "is missing; a limit needs atMost, atLeast or both");
-        } else if (least.isPresent() && most.isPresent() && least.get().compareTo(most.get()) > 0) {
-            problems.value(place.appendProperty("atLeast"), "is above atMost; change one of them");
-        }
-        Optional<String> phase = text(place, "phase");
-        List<String> known = phases.stream()
-                .flatMap(each -> each.list().stream())
-                .map(Phases.Phase::name)
-                .toList();
-        if (phase.isPresent() && !known.isEmpty() && !known.contains(phase.get())) {
-            problems.value(
-                    place.appendProperty("phase"),
-                    MessageExcerpt.quoted(phase.get()) + " is not one of the phases"
-                            + NearestName.hint(phase.get(), known));
-        }
-        return new Limit(
-                name, least, most, number(place, "seconds").orElse(BigDecimal.ZERO), phase, number(place, "gap"));
-    }
-
     private List<JsonPointer> items(JsonPointer list) {
         return IntStream.range(0, document.at(list).size())
                 .mapToObj(list::appendIndex)
@@ -152,7 +146,11 @@ final class EvaluationParser {
     }
 
     private Optional<BigDecimal> number(JsonPointer owner, String key) {
-        return Optional.of(document.at(owner).path(key))
+        return number(document.at(owner).path(key));
+    }
+
+    static Optional<BigDecimal> number(JsonNode value) {
+        return Optional.of(value)
                 .filter(node -> node.isNumber() && Double.isFinite(node.doubleValue()))
                 .map(node -> new BigDecimal(BigDecimal.valueOf(node.doubleValue())
                         .stripTrailingZeros()

@@ -134,6 +134,14 @@ final class FormulaEdits {
             slots.add(
                     new Slot((ObjectNode) figure, "formula", figure.path("name").asText()));
         }
+        List<String> named =
+                editor.property(editor.root(), NamedFigure.PROPERTY).findValuesAsText("name");
+        for (JsonNode limit : editor.property(editor.root(), Limit.PROPERTY).findParents("figure")) {
+            String figure = limit.path("figure").asText();
+            if (named.stream().noneMatch(figure::equalsIgnoreCase)) {
+                slots.add(new Slot((ObjectNode) limit, "figure", figure));
+            }
+        }
         return slots;
     }
 }

@@ -43,7 +43,12 @@ public final class EvaluatedRuns implements AutoCloseable {
     }
 
     public Run of(DatasetContract contract, String text) throws IOException, InterruptedException {
-        FileResult result = sql.apply(typed(contract, text), 1, rejected -> {}, work -> false);
+        return of(contract, text, Map.of());
+    }
+
+    public Run of(DatasetContract contract, String text, Map<String, String> parameters)
+            throws IOException, InterruptedException {
+        FileResult result = sql.apply(typed(contract, text, parameters), 1, rejected -> {}, work -> false);
         assertThat(result.failure()).isEmpty();
         List<Part> parts = result.ranges().stream()
                 .flatMap(range -> range.parts().stream())
@@ -60,7 +65,12 @@ public final class EvaluatedRuns implements AutoCloseable {
 
     /** Stores a text from several ranges, under a new name. */
     TypedFile typed(DatasetContract contract, String text) throws IOException {
-        SourceFile file = Reading.file("run-" + count++, Reading.utf8(text));
+        return typed(contract, text, Map.of());
+    }
+
+    private TypedFile typed(DatasetContract contract, String text, Map<String, String> parameters) throws IOException {
+        SourceFile plain = Reading.file("run-" + count++, Reading.utf8(text));
+        SourceFile file = new SourceFile(plain.name(), plain.original(), plain.arrivedAt(), parameters, plain.hdfs());
         LandedFile landed =
                 file.landed(contract, new InspectContent(contract, text.length() / 3L + 1).inspect(file.original()));
         Manifest manifest = new Manifest(

@@ -67,9 +67,9 @@ class VerdictTest {
         assertThat(table(run, ResultTable.VERDICT)).containsExactly("fail|3");
         assertThat(table(run, ResultTable.LIMITS))
                 .containsExactly(
-                        "1|heat||90.0|3.0||fail|1||95.0|4|3.1|1.0|0.0",
-                        "2|bar|2.0|6.0|0.0|run|fail|2||7.5|3|2.1|1.0|0.0",
-                        "3|rpm||950.0|0.0||pass|0||901.0|4|3.1|1.0|0.0");
+                        "1|heat||90.0|3.0||fail|1||95.0|4|3.1|1.0|0.0||",
+                        "2|bar|2.0|6.0|0.0|run|fail|2||7.5|3|2.1|1.0|0.0||",
+                        "3|rpm||950.0|0.0||pass|0||901.0|4|3.1|1.0|0.0||");
         assertThat(table(run, ResultTable.EXCEEDANCES))
                 .containsExactly(
                         "1|heat|2|5|4|1.1|4.1|3.1|95.0", "2|bar|2|4|3|1.1|3.1|2.1|7.5", "2|bar|5|5|5|4.1|4.1|4.1|1.5");
@@ -118,8 +118,8 @@ class VerdictTest {
 
         assertThat(table(runs.of(contract, HEADER + "0,,99,1\n1,0,80,1\n2,900,80,600\n"), ResultTable.LIMITS))
                 .containsExactly(
-                        "1|heat||90.0|0.0|idle|not judged|0||80.0|2|1.0|1.0|0.0",
-                        "2|kpa||500.0|0.0|idle|pass|0||1.0|2|1.0|1.0|0.0");
+                        "1|heat||90.0|0.0|idle|not judged|0||80.0|2|1.0|1.0|0.0||",
+                        "2|kpa||500.0|0.0|idle|pass|0||1.0|2|1.0|1.0|0.0||");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.landfall.rows.sql;
 
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.recording.LimitSql;
 import io.landfall.rows.sql.recording.Terms;
+import io.landfall.totals.figure.Figure;
 import io.landfall.totals.verdict.ResultTable;
 import io.landfall.totals.verdict.RunVerdict;
 import io.landfall.totals.verdict.Verdict;
@@ -28,9 +30,18 @@ final class JudgeRun {
     private final SqlEngine engine;
     private final SqlRequest request;
     private final RejectedReadings rejected;
+    private final RunFigures figures;
     private final RunGaps gaps;
 
-    JudgeRun(SqlEngine engine, SqlRequest request, RejectedReadings rejected) throws SQLException {
+    /**
+     * What was found of a limit.
+     *
+     * @param measured a query for its worst value with row and time, the measured share, and the longest gap
+     */
+    private record Judged(RunVerdict verdict, String measured) {}
+
+    JudgeRun(SqlEngine engine, SqlRequest request, RejectedReadings rejected, RunFigures figures) throws SQLException {
+        this.figures = figures;
         this.engine = engine;
         this.request = request;
         this.rejected = rejected;
@@ -43,23 +54,12 @@ final class JudgeRun {
         List<RunVerdict> limits = new ArrayList<>();
         for (Limit limit : request.sql().evaluation().limits()) {
             int number = limits.size() + 1;
-            LimitSql sql =
-                    new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
-            LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
-            RunVerdict found = judge(number, sql, coverage);
-            limits.add(found);
-            insert(
-                    ResultTable.LIMITS,
-                    Integer.toString(number),
-                    Terms.text(limit.column()),
-                    limit.atLeast().map(Terms::number).orElse("NULL"),
-                    limit.atMost().map(Terms::number).orElse("NULL"),
-                    Terms.number(limit.seconds()),
-                    limit.phase().map(Terms::text).orElse("NULL"),
-                    Terms.text(found.verdict().word()),
-                    Long.toString(found.exceedances()),
-                    limit.gap().map(Terms::number).orElse("NULL"),
-                    "* FROM (" + coverage.figures() + ")");
+            RunFigures.Bounded bounded = figures.bounded(limit);
+            Judged judged = limit.isOfFigure()
+                    ? judgeFigure(number, bounded, storedColumns)
+                    : judgeChannel(number, bounded, storedColumns);
+            limits.add(judged.verdict());
+            insertLimit(number, bounded.limit(), judged);
         }
         limits.sort(Comparator.comparing(RunVerdict::verdict));
         RunVerdict run = new RunVerdict(
@@ -68,6 +68,94 @@ final class JudgeRun {
                 reasons(limits));
         insert(ResultTable.VERDICT, Terms.text(run.verdict().word()), Long.toString(run.exceedances()));
         return run;
+    }
+
+    private void insertLimit(int number, Limit limit, Judged judged) throws SQLException {
+        insert(
+                ResultTable.LIMITS,
+                Integer.toString(number),
+                Terms.text(limit.column()),
+                number(limit.atLeast()),
+                number(limit.atMost()),
+                Terms.number(limit.seconds()),
+                text(limit.phase()),
+                Terms.text(judged.verdict().verdict().word()),
+                Long.toString(judged.verdict().exceedances()),
+                number(limit.gap()),
+                "*",
+                text(limit.formulas().atLeast()),
+                text(limit.formulas().atMost()) + " FROM (" + judged.measured() + ")");
+    }
+
+    private static String number(Optional<? extends Number> value) {
+        return value.map(Terms::number).orElse("NULL");
+    }
+
+    private static String text(Optional<String> value) {
+        return value.map(Terms::text).orElse("NULL");
+    }
+
+    /** A bound that the run has can be broken, also if the other one is missing. */
+    private Judged judgeChannel(int number, RunFigures.Bounded bounded, Set<String> storedColumns) throws SQLException {
+        Limit limit = bounded.limit();
+        LimitSql sql =
+                new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
+        LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+        RunVerdict found = judge(number, sql, coverage);
+        boolean isOpen = bounded.lack().isPresent() && found.verdict() != Verdict.FAIL && any("true");
+        String measured = coverage.figures();
+        if (limit.atLeast().isEmpty() && limit.atMost().isEmpty()) { // no reading is the worst
+            measured =
+                    "SELECT NULL, NULL, NULL, _share, _gap FROM (" + measured + ") m(_worst, _at, _time, _share, _gap)";
+        }
+        return new Judged(isOpen ? notJudged(limit, bounded.lack().get()) : found, measured);
+    }
+
+    private Judged judgeFigure(int number, RunFigures.Bounded bounded, Set<String> storedColumns) throws SQLException {
+        Figure figure = figures.parse(bounded.limit().formulas().figure().orElseThrow());
+        Value value = figures.value(figure);
+        FigureCoverage.Found coverage = new FigureCoverage(engine, request, gaps, rejected, storedColumns)
+                .of(figure, bounded.limit().gap());
+        return new Judged(
+                judge(number, bounded, value, coverage.doubt()),
+                "SELECT %s, NULL, NULL, %s, %s"
+                        .formatted(number(value.number()), number(coverage.share()), number(coverage.longestGap())));
+    }
+
+    /** Missing readings may move a figure either way, so with a doubt it neither passes nor fails. */
+    private RunVerdict judge(int number, RunFigures.Bounded bounded, Value value, Optional<Message> doubt)
+            throws SQLException {
+        Limit limit = bounded.limit();
+        if (engine.number("SELECT count(*) FROM " + ResultTables.STORED) == 0) {
+            return notJudged(limit, Message.of("verdict.no-rows"));
+        }
+        if (value instanceof Value.Missing missing) {
+            return notJudged(limit, doubt.orElse(missing.why()));
+        }
+        BigDecimal found = value.number().orElseThrow();
+        if (!figures.isBeyond(found, limit)) {
+            return bounded.lack()
+                    .or(() -> doubt)
+                    .map(why -> notJudged(limit, why))
+                    .orElse(new RunVerdict(Verdict.PASS, 0, Message.NONE));
+        }
+        Message beyond = beyond(found.doubleValue(), limit);
+        if (doubt.isPresent()) {
+            return notJudged(
+                    limit,
+                    Message.of("verdict.uncertain").with("finding", beyond).with("doubt", doubt.get()));
+        }
+        engine.execute("INSERT INTO %s (number, column_name, peak) VALUES (%s, %s, %s)"
+                .formatted(
+                        ResultTables.inEngine(ResultTable.EXCEEDANCES),
+                        number,
+                        Terms.text(limit.column()),
+                        Terms.number(found)));
+        return new RunVerdict(Verdict.FAIL, 1, about(limit, beyond));
+    }
+
+    private RunVerdict notJudged(Limit limit, Message why) {
+        return new RunVerdict(Verdict.NOT_JUDGED, 0, about(limit, why));
     }
 
     private RunVerdict judge(int number, LimitSql sql, LimitCoverage coverage) throws SQLException {
@@ -89,7 +177,7 @@ final class JudgeRun {
             }
         }
         return (doubt.isPresent() ? doubt : doubt(sql, coverage))
-                .map(why -> new RunVerdict(Verdict.NOT_JUDGED, 0, about(limit, why)))
+                .map(why -> notJudged(limit, why))
                 .orElse(new RunVerdict(Verdict.PASS, 0, Message.NONE));
     }
 
@@ -128,17 +216,21 @@ final class JudgeRun {
         try (PreparedStatement select = engine.prepare("SELECT peak" + WORST + 1);
                 ResultSet row = select.executeQuery()) {
             row.next();
-            double peak = row.getDouble(1);
-            Optional<BigDecimal> most = limit.atMost().filter(bound -> peak > bound.doubleValue());
-            BigDecimal bound = most.or(limit::atLeast).orElseThrow();
-            return most.isPresent()
-                    ? Message.of("verdict.above")
-                            .with("peak", shown(peak, bound))
-                            .with("bound", bound)
-                    : Message.of("verdict.below")
-                            .with("peak", shown(peak, bound))
-                            .with("bound", bound);
+            return beyond(row.getDouble(1), limit);
         }
+    }
+
+    private static Message beyond(double peak, Limit limit) {
+        Optional<BigDecimal> most = limit.atMost().filter(bound -> peak > bound.doubleValue());
+        BigDecimal exact = most.or(limit::atLeast).orElseThrow();
+        boolean isCalculated =
+                (most.isPresent() ? limit.formulas().atMost() : limit.formulas().atLeast()).isPresent();
+        BigDecimal bound = isCalculated && Double.isFinite(peak)
+                ? new BigDecimal(shown(exact.doubleValue(), BigDecimal.valueOf(peak)))
+                : exact;
+        return most.isPresent()
+                ? Message.of("verdict.above").with("peak", shown(peak, bound)).with("bound", bound)
+                : Message.of("verdict.below").with("peak", shown(peak, bound)).with("bound", bound);
     }
 
     /** Few digits, unless the peak would then seem to keep the bound. */
@@ -154,10 +246,12 @@ final class JudgeRun {
     }
 
     private Message about(Limit limit, Message finding) {
-        String title = request.scope().names().spelling(limit.column());
-        Message subject = limit.phase()
-                .map(phase ->
-                        Message.of("verdict.in-phase").with("column", title).with("phase", phase))
+        return about(request.scope().names().spelling(limit.column()), limit.phase(), finding);
+    }
+
+    static Message about(String title, Optional<String> phase, Message finding) {
+        Message subject = phase.map(name ->
+                        Message.of("verdict.in-phase").with("column", title).with("phase", name))
                 .orElse(Message.text(title));
         return Message.of("common.about").with("subject", subject).with("message", finding);
     }

@@ -12,6 +12,7 @@ import io.landfall.contract.internal.formula.FormulaPreview.Span;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Rule;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.formula.Formulas;
@@ -20,6 +21,7 @@ import io.landfall.rows.sql.recording.LimitSql;
 import io.landfall.rows.sql.recording.SecondsSql;
 import io.landfall.rows.sql.recording.Terms;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -39,6 +41,7 @@ final class PreviewQuery {
 
     private final SqlViews views;
     private final SqlEngine engine;
+    private final SqlRequest request;
     private final Scope scope;
     private final Evaluation evaluation;
     private final String subject;
@@ -46,6 +49,7 @@ final class PreviewQuery {
     private PreviewQuery(SqlViews views, SqlRequest request) {
         this.views = views;
         this.engine = views.engine();
+        this.request = request;
         this.scope = request.scope();
         this.evaluation = request.sql().evaluation();
         this.subject = request.preview().orElseThrow();
@@ -62,10 +66,12 @@ final class PreviewQuery {
 
     /**
      * The typed columns that a preview can read, as they stand behind {@code SELECT}. Each further one would cost time in every
-     * query. Empty for other requests, and if SQL may read any column.
+     * query. Empty for other requests, and if SQL or a figure may read any column.
      */
     static Optional<String> inputs(SqlRequest request) {
         if (request.preview().isEmpty()
+                || (request.preview().get().startsWith(LIMIT)
+                        && request.sql().evaluation().document().isPresent())
                 || !request.sql().text().isEmpty()
                 || !request.sql().columns().isEmpty()) {
             return Optional.empty();
@@ -75,7 +81,7 @@ final class PreviewQuery {
                         List.of("_row", request.preview().get()),
                         List.copyOf(all.names().values()),
                         all.derived(),
-                        all.limits().stream().map(Limit::column).toList(),
+                        all.limited(),
                         request.scope().time().map(SecondsSql::columns).orElse(List.of()),
                         request.scope().phase().stream().toList())
                 .flatMap(List::stream)
@@ -101,11 +107,7 @@ final class PreviewQuery {
             return result(from, evaluation.columnsIn(rule.formula()), "_holds", rule.title(), Optional.empty());
         }
         if (subject.startsWith(LIMIT)) {
-            Limit limit = evaluation.limits().get(index(evaluation.limits()));
-            String stored = views.rejects()
-                    ? views.from() + " ANTI JOIN " + SqlViews.ALL_REJECTED + " USING (_row)"
-                    : views.from();
-            return result(stored, List.of(), limit.column(), title(limit.column()), Optional.of(limit));
+            return result(evaluation.limits().get(index(evaluation.limits())));
         }
         if (evaluation.spikesOf(subject).isPresent()) {
             String from = "input JOIN (SELECT _row, " + Terms.name(subject) + " AS _old FROM " + SqlViews.READ
@@ -117,6 +119,46 @@ final class PreviewQuery {
                 .distinct()
                 .toList();
         return result("input", inputs, subject, title(subject), Optional.empty());
+    }
+
+    /** While a limit is written, a parameter that the file lacks is a mistake. */
+    private Result result(Limit written) throws SQLException, SqlMistakeException {
+        String stored =
+                views.rejects() ? views.from() + " ANTI JOIN " + SqlViews.ALL_REJECTED + " USING (_row)" : views.from();
+        long rows = engine.number("SELECT count(*) FROM " + stored);
+        RunFigures figures = new RunFigures(engine, request, stored);
+        RunFigures.Bounded bounded = figures.bounded(written);
+        if (bounded.lack().isPresent() && rows > 0) {
+            throw new FormulaException(bounded.lack().get());
+        }
+        Limit limit = bounded.limit();
+        if (!limit.isOfFigure()) {
+            return result(stored, List.of(), limit.column(), title(limit.column()), Optional.of(limit));
+        }
+        Value value = figures.value(figures.parse(limit.formulas().figure().orElseThrow()));
+        if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
+            throw new FormulaException(missing.why());
+        }
+        boolean isBeyond =
+                value.number().isPresent() && figures.isBeyond(value.number().get(), limit);
+        return new Result(
+                "",
+                List.of(limit.column()),
+                value.number().map(number -> new Row(0, List.of(number.toPlainString()))).stream()
+                        .toList(),
+                new Counts(rows, value.number().isPresent() ? 0 : rows, isBeyond ? 1 : 0, 0),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of(),
+                bounds(limit));
+    }
+
+    private static List<Double> bounds(Limit limit) {
+        return Stream.concat(limit.atLeast().stream(), limit.atMost().stream())
+                .map(BigDecimal::doubleValue)
+                .toList();
     }
 
     private int index(List<?> items) throws SqlMistakeException {
@@ -180,7 +222,8 @@ final class PreviewQuery {
                 series(Optional.of(column).filter(isNumber)),
                 time.isPresent(),
                 phase.isPresent() ? spans(phase.get()) : List.of(),
-                limit.isPresent() ? exceedances(new LimitSql(limit.get(), phase, scope.placeholders())) : List.of());
+                limit.isPresent() ? exceedances(new LimitSql(limit.get(), phase, scope.placeholders())) : List.of(),
+                limit.map(PreviewQuery::bounds).orElse(List.of()));
     }
 
     private List<Row> rows(String values, String order) throws SQLException {

@@ -1,6 +1,7 @@
 package io.landfall.rows.sql;
 
 import io.landfall.contract.internal.formula.Evaluation;
+import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.Spikes;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
@@ -68,8 +69,10 @@ final class ResultTables {
         if (!evaluation.limits().isEmpty()) {
             create(ResultTable.VERDICT, ResultTable.LIMITS, ResultTable.EXCEEDANCES);
             RejectedReadings rejected = RejectedReadings.read(engine, folder, request, result);
-            notes.add(new JudgeRun(engine, request, rejected)
-                    .judge(engine.columns(result).keySet())
+            Set<String> columns = engine.columns(result).keySet();
+            RunFigures figures = new RunFigures(engine, request, relation(stored, columns));
+            notes.add(new JudgeRun(engine, request, rejected, figures)
+                    .judge(columns)
                     .note());
         }
         if (changes) {
@@ -100,8 +103,11 @@ final class ResultTables {
     static Set<String> judgedColumns(SqlRequest request) {
         Evaluation evaluation = request.sql().evaluation();
         Set<String> columns = new LinkedHashSet<>();
-        evaluation.limits().forEach(limit -> columns.add(limit.column()));
+        columns.addAll(evaluation.limited());
         request.scope().phase().ifPresent(columns::add);
+        if (evaluation.limits().stream().anyMatch(Limit::isOfFigure)) {
+            evaluation.phases().forEach(phases -> columns.add(phases.column()));
+        }
         request.scope().time().map(SecondsSql::columns).ifPresent(columns::addAll);
         List.copyOf(columns).forEach(column -> columns.addAll(evaluation.withInputs(column)));
         return columns;
@@ -110,11 +116,7 @@ final class ResultTables {
     private void readStored(List<Stored> stored) throws SQLException {
         Set<String> columns = new LinkedHashSet<>(List.of("_row"));
         columns.addAll(judgedColumns(request));
-        List<String> parts = new ArrayList<>();
-        for (Stored part : stored) {
-            parts.add(select(part, columns));
-        }
-        String rows = "(" + String.join(" UNION ALL ", parts) + ")";
+        String rows = relation(stored, columns);
         Map<String, String> types = engine.columns("SELECT * FROM " + rows);
         // The contract's SQL may have dropped the time, or made a text of it.
         String timed = request.scope()
@@ -126,6 +128,14 @@ final class ResultTables {
                 .map(time -> SecondsSql.of(rows, time))
                 .orElse("SELECT *, CAST(NULL AS DOUBLE) AS _seconds FROM " + rows);
         engine.execute("CREATE TABLE " + STORED + " AS " + timed);
+    }
+
+    private String relation(List<Stored> stored, Set<String> columns) throws SQLException {
+        List<String> parts = new ArrayList<>();
+        for (Stored part : stored) {
+            parts.add(select(part, columns));
+        }
+        return "(" + String.join(" UNION ALL ", parts) + ")";
     }
 
     /** A part may have only its new columns, and the others in its typed part. A column that is not stored is empty. */

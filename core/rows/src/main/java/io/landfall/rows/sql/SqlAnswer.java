@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.formula.Formulas;
@@ -59,10 +60,14 @@ public record SqlAnswer(List<Mistake> mistakes, List<Message> problems, List<Mes
                     .with("formula", found.formula())
                     .with("position", found.offset() + 1)
                     .with("message", found.message());
-            String path = found.subject().startsWith(Formulas.RULE)
-                    ? Rule.PROPERTY
-                    : FormulaText.bracketed(names.spelling(found.subject()));
-            return new Mistake(path, 0, 0, found.length() == 0 ? found.message() : placed);
+            return new Mistake(path(found.subject(), names), 0, 0, found.length() == 0 ? found.message() : placed);
+        }
+
+        private static String path(String subject, FormulaNames names) {
+            if (subject.startsWith(Formulas.RULE)) {
+                return Rule.PROPERTY;
+            }
+            return subject.equals(Limit.PROPERTY) ? subject : FormulaText.bracketed(names.spelling(subject));
         }
 
         String file(String dataset) {

@@ -117,6 +117,7 @@ public final class SqlWork {
                 OutputStream out = Files.newOutputStream(folder.resolve(SqlProcess.REJECTED))) {
             if (request.isCheck()) {
                 all.check();
+                new RunFigures(all.engine(), request, all.from()).check();
                 return new SqlAnswer(List.of(), List.of(), List.of(), List.of());
             }
             boolean isWhole =

@@ -39,7 +39,8 @@ public final class RuleScreen {
     /** Whether SQL must go over every file of a contract, and write its parts. */
     public static boolean needsSql(DatasetContract contract) {
         Evaluation all = contract.evaluation();
-        Evaluation rules = new Evaluation(List.of(), List.of(), List.of(), all.rules(), List.of(), all.names());
+        Evaluation rules =
+                new Evaluation(List.of(), List.of(), List.of(), all.rules(), List.of(), all.names(), Optional.empty());
         ContractSql onlyRules =
                 new ContractSql("", List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.of(rules));
         return contract.sql().isPresent()

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A function over the rows of a dataset, such as {@code SUM([Fact]; "100")}.
@@ -80,6 +81,19 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
         return term.gaps()
                 .filter(any -> kind == Kind.SUM)
                 .map(gaps -> new Aggregate(rules, Kind.COUNT, gaps, named, conditions));
+    }
+
+    /** Other phases than those of {@code phaseColumn} count as a column that it reads. */
+    Stream<Figure.Input> inputs(Optional<String> phaseColumn) {
+        Optional<String> phase = phaseColumn.map(named::get);
+        Stream<String> grouping = named.keySet().stream()
+                .filter(group -> rules.contract().indexOf(group) >= 0 && !phaseColumn.equals(Optional.of(group)));
+        Stream<String> columns = Stream.concat(
+                        Stream.of(term), conditions.stream().flatMap(condition -> condition.terms().values().stream()))
+                .flatMap(read -> read.columns().stream());
+        return Stream.concat(
+                Stream.concat(columns, grouping).map(column -> new Figure.Input(Optional.of(column), phase)),
+                Stream.of(new Figure.Input(Optional.empty(), phase)));
     }
 
     String unit() {

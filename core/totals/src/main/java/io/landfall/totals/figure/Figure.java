@@ -3,9 +3,12 @@ package io.landfall.totals.figure;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Phases;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -93,6 +96,25 @@ public record Figure(
         return all(Aggregate.class)
                 .filter(aggregate -> aggregate.dataset().equals(dataset))
                 .flatMap(aggregate -> aggregate.term().columns().stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Something that a figure reads.
+     *
+     * @param column empty for the rows as such
+     * @param phase empty for the whole run
+     */
+    public record Input(Optional<String> column, Optional<String> phase) {}
+
+    /** What its aggregates and their conditions read: first the columns of each, then its rows. */
+    public List<Input> inputs() {
+        Optional<String> phases = Recording.of(own)
+                .flatMap(Recording::phase)
+                .or(() -> own.evaluation().phases().stream().map(Phases::column).findFirst());
+        return all(Aggregate.class)
+                .flatMap(aggregate -> aggregate.inputs(phases))
                 .distinct()
                 .toList();
     }

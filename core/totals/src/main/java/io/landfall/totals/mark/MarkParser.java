@@ -112,7 +112,7 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
                 place = Integer.parseInt(token.text());
             }
         }
-        FormMark.OneLimit mark = new FormMark.OneLimit(word, column(rest.get(0)), phase, place);
+        FormMark.OneLimit mark = new FormMark.OneLimit(word, limited(rest.get(0)), phase, place);
         require(
                 mark.among(
                                 contract.evaluation().limits(),
@@ -121,6 +121,16 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
                         .isPresent(),
                 Message.of("own-form.no-limit"));
         return mark;
+    }
+
+    /** A figure that has a limit, or else a column. */
+    private String limited(Token name) {
+        return contract.evaluation().limits().stream()
+                .filter(limit -> limit.isOfFigure() && name.kind() == Kind.NAME)
+                .map(Limit::column)
+                .filter(name.text().strip()::equalsIgnoreCase)
+                .findFirst()
+                .orElseGet(() -> column(name));
     }
 
     private String channel(Token name) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 /** The further tables that the SQL step writes by itself, if the contract has what they are about. See {@code docs/reference/datasets/recordings.md}. */
 public enum ResultTable {
     VERDICT("verdict STRING, exceedances BIGINT"),
-    /** What 1.2 has stored ends with {@code exceedances}. */
+    /** What 1.2 has stored ends with {@code exceedances}, and what 1.3 has stored with {@code longest_gap_s}. */
     LIMITS("number BIGINT, column_name STRING, at_least DOUBLE, at_most DOUBLE, seconds DOUBLE, phase STRING,"
             + " verdict STRING, exceedances BIGINT, allowed_gap_s DOUBLE, worst DOUBLE, worst_row BIGINT, worst_s DOUBLE,"
-            + " measured_share DOUBLE, longest_gap_s DOUBLE"),
+            + " measured_share DOUBLE, longest_gap_s DOUBLE, at_least_formula STRING, at_most_formula STRING"),
     EXCEEDANCES("number BIGINT, column_name STRING, from_row BIGINT, to_row BIGINT, peak_row BIGINT, from_s DOUBLE,"
             + " to_s DOUBLE, peak_s DOUBLE, peak DOUBLE"),
     CHANGED_VALUES("column_name STRING, row_number BIGINT, at_s DOUBLE, old_value DOUBLE, new_value DOUBLE"),

@@ -134,6 +134,8 @@ final class RunResults {
                 limit.number("at_most"),
                 limit.number("seconds").orElse(0.0),
                 Optional.of(limit.text("phase")).filter(name -> !name.isEmpty()),
-                limit.number("allowed_gap_s"));
+                limit.number("allowed_gap_s"),
+                Optional.of(limit.text("at_least_formula")).filter(formula -> !formula.isEmpty()),
+                Optional.of(limit.text("at_most_formula")).filter(formula -> !formula.isEmpty()));
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * All that a contract computes and judges without SQL, each in the order of the contract.
  *
  * @param names the column that each name in its formulas means; parameters and ambiguous names are missing
+ * @param document the whole contract in Base64, if a limit has formulas. The process that judges runs needs it to calculate figures
  */
 public record Evaluation(
         List<Formula> formulas,
@@ -20,10 +21,11 @@ public record Evaluation(
         List<Spikes> spikes,
         List<Rule> rules,
         List<Limit> limits,
-        Map<String, String> names) {
+        Map<String, String> names,
+        Optional<String> document) {
     /** Of a contract that has nothing of this. */
     public static final Evaluation NONE =
-            new Evaluation(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+            new Evaluation(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), Optional.empty());
 
     public Evaluation {
         formulas = List.copyOf(formulas);
@@ -109,6 +111,16 @@ public record Evaluation(
                 .toList();
     }
 
+    /** The channel of each limit, or the columns that its figure names. */
+    public List<String> limited() {
+        return limits.stream()
+                .flatMap(limit -> limit.isOfFigure()
+                        ? limit.formulas().names().stream().flatMap(name -> Stream.ofNullable(names.get(name)))
+                        : Stream.of(limit.column()))
+                .distinct()
+                .toList();
+    }
+
     /** A column, and all that it is computed from, also through other formulas. */
     public Set<String> withInputs(String column) {
         Set<String> found = new LinkedHashSet<>();
@@ -149,10 +161,11 @@ public record Evaluation(
     /** The same with the meaning that names have among these columns. */
     public Evaluation resolved(FormulaNames columns) {
         Map<String, String> meant = new HashMap<>();
-        texts().stream()
-                .flatMap(text -> FormulaText.names(text).stream())
+        Stream.concat(
+                        texts().stream().flatMap(text -> FormulaText.names(text).stream()),
+                        limits.stream().flatMap(limit -> limit.formulas().names().stream()))
                 .forEach(name -> columns.only(name).ifPresent(column -> meant.put(name, column)));
-        return new Evaluation(formulas, phases, spikes, rules, limits, meant);
+        return new Evaluation(formulas, phases, spikes, rules, limits, meant, document);
     }
 
     /** The same for comparisons: with the names of columns in all formulas, so that titles make no difference. */
@@ -166,8 +179,11 @@ public record Evaluation(
                 rules.stream()
                         .map(rule -> new Rule(withoutTitles(rule.formula()), rule.name(), rule.rejects()))
                         .toList(),
-                limits,
-                Map.of());
+                limits.stream()
+                        .map(limit -> limit.respelled(this::withoutTitles))
+                        .toList(),
+                Map.of(),
+                Optional.empty());
     }
 
     private Phases withoutTitles(Phases titled) {

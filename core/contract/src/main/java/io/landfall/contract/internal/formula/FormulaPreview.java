@@ -34,10 +34,11 @@ public record FormulaPreview(
      *
      * @param type what the formula gives, as the edit {@code type} takes it; empty for all else
      * @param headers titles of the inputs, and last that of the result
-     * @param rows the first ones; rows that break a rule or were changed go before others
+     * @param rows the first ones; rows that break a rule or were changed go before others. A figure has one, with its value
      * @param before the column before its spikes are mended, or the first input that is a number
      * @param after the result, if it is a number
      * @param hasTime whether series and spans are over seconds; else they are over numbers of rows
+     * @param bounds those of the limit in this file
      */
     public record Result(
             String type,
@@ -48,7 +49,8 @@ public record FormulaPreview(
             List<Point> after,
             boolean hasTime,
             List<Span> phases,
-            List<Exceedance> exceedances) {}
+            List<Exceedance> exceedances,
+            List<Double> bounds) {}
 
     /** A row of the file, with a text for each header. */
     public record Row(long number, List<String> values) {}

@@ -14,7 +14,19 @@ public record LimitWords(
         Optional<Double> atMost,
         double seconds,
         Optional<String> phase,
-        Optional<Double> gap) {
+        Optional<Double> gap,
+        Optional<String> atLeastFormula,
+        Optional<String> atMostFormula) {
+
+    /** One whose bounds are numbers. */
+    public LimitWords(
+            Optional<Double> atLeast,
+            Optional<Double> atMost,
+            double seconds,
+            Optional<String> phase,
+            Optional<Double> gap) {
+        this(atLeast, atMost, seconds, phase, gap, Optional.empty(), Optional.empty());
+    }
 
     public static LimitWords of(Limit limit) {
         return new LimitWords(
@@ -22,19 +34,34 @@ public record LimitWords(
                 limit.atMost().map(BigDecimal::doubleValue),
                 limit.seconds().doubleValue(),
                 limit.phase(),
-                limit.gap().map(BigDecimal::doubleValue));
+                limit.gap().map(BigDecimal::doubleValue),
+                limit.formulas().atLeast(),
+                limit.formulas().atMost());
     }
 
     public Message whole() {
         List<Message> parts = new ArrayList<>();
-        atLeast.ifPresent(bound -> parts.add(Message.of("formula.at-least").with("value", plain(bound))));
-        atMost.ifPresent(bound -> parts.add(Message.of("formula.at-most").with("value", plain(bound))));
+        bound(atLeast, atLeastFormula)
+                .ifPresent(bound -> parts.add(Message.of("formula.at-least").with("value", bound)));
+        bound(atMost, atMostFormula)
+                .ifPresent(bound -> parts.add(Message.of("formula.at-most").with("value", bound)));
         phase.ifPresent(name -> parts.add(Message.of("formula.in-phase").with("phase", name)));
         if (seconds > 0) {
             parts.add(Message.of("formula.limit-for").with("seconds", plain(seconds)));
         }
         gap.ifPresent(longest -> parts.add(Message.of("verdict.allowed-gap").with("seconds", plain(longest))));
         return Message.of("common.list").with("items", parts);
+    }
+
+    /** A number, or a formula with the value that it has in the run. */
+    private static Optional<Object> bound(Optional<Double> value, Optional<String> formula) {
+        if (formula.isEmpty()) {
+            return value.map(LimitWords::plain);
+        }
+        return Optional.of(value.map(number -> Message.of("formula.bound")
+                        .with("formula", formula.get())
+                        .with("value", new Value.Number(plain(number)).shown()))
+                .orElse(FormulaWords.written("", formula.get())));
     }
 
     public Message lower() {

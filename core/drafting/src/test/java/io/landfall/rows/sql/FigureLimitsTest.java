@@ -1,0 +1,227 @@
+package io.landfall.rows.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.formula.LimitWords;
+import io.landfall.drafting.trial.EvaluatedRuns;
+import io.landfall.drafting.trial.EvaluatedRuns.Run;
+import io.landfall.reading.layout.Reading;
+import io.landfall.totals.verdict.ResultTable;
+import io.landfall.totals.verdict.RunVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs of a motor: 40 rows, one a second. Its thrust equals the time, and it burns from second 20 on. */
+class FigureLimitsTest {
+    private static final String COLUMNS = """
+            {name: t, logicalType: number},
+            {name: valve, logicalType: integer},
+            {name: thrust, businessName: Thrust, logicalType: number, logicalTypeOptions: {maximum: 1000}},
+            {name: mode, logicalType: string, customProperties: [{property: landfall.phases,
+              value: {list: [{name: abort, when: '[valve] > 1000'}, {name: burn, when: '[valve] >= 20'}, {name: idle}]}}]}""";
+    private static final String REPORT = "report: {form: recording-summary, columns: {time: t, phase: mode}}";
+    private static final String FIGURES =
+            "figures: [{name: Mean, formula: 'AVERAGE([Thrust]; \"burn\")'}, {name: Ratio, formula: '[Mean] / [mass]'}]";
+    private static final Map<String, String> MASS = Map.of("card.mass", "10");
+
+    private static EvaluatedRuns runs;
+
+    @BeforeAll
+    static void shareOneProcess(@TempDir Path folder) throws IOException {
+        runs = new EvaluatedRuns(folder);
+    }
+
+    @AfterAll
+    static void endTheProcess() throws IOException {
+        runs.close();
+    }
+
+    @Test
+    void judgesNamedFiguresAndFormulasWithoutATime() throws Exception {
+        Run run = evaluate("""
+                {figure: mean, atLeast: 29.5}, {figure: '[Ratio]', atMost: 2.9},
+                {figure: 'SUM([valve] * [valve]; [Thrust] < 4)', atMost: 14}, {figure: 'COUNT("abort")', atMost: 0}""", MASS, FigureLimitsTest::whole);
+
+        assertThat(limits(
+                        run,
+                        "column_name",
+                        "verdict",
+                        "exceedances",
+                        "worst",
+                        "worst_row",
+                        "worst_s",
+                        "measured_share"))
+                .containsExactly(
+                        "Mean|pass|0|29.5|||1.0",
+                        "Ratio|fail|1|2.95|||1.0",
+                        "SUM([valve] * [valve]; [Thrust] < 4)|pass|0|14.0|||1.0",
+                        "COUNT(\"abort\")|pass|0|0.0|||");
+        assertThat(cells(run, ResultTable.EXCEEDANCES, "number", "from_row", "peak_s", "peak"))
+                .containsExactly("2|||2.95");
+        assertThat(verdict(run)).isEqualTo("Verdict: fail, 1 exceedance. Ratio: 2.95 is above 2.9");
+    }
+
+    @Test
+    void calculatesTheBoundsOfChannelsAndFiguresFromParameters() throws Exception {
+        String limits = """
+                {column: thrust, atMost: '11 * [mass] / 3'}, {column: thrust, atMost: '3.9 * [mass]'},
+                {figure: Mean, atLeast: '3 * [mass]'}, {column: thrust, atLeast: '[mass]', atMost: 5}""";
+        Run run = evaluate(limits, MASS, FigureLimitsTest::whole);
+
+        assertThat(limits(run, "verdict", "at_least", "at_most", "at_most_formula"))
+                .containsExactly(
+                        "fail||" + 110 / 3.0 + "|11 * [mass] / 3",
+                        "pass||39.0|3.9 * [mass]",
+                        "fail|30.0||",
+                        "not judged|||");
+        assertThat(verdict(run))
+                .contains("Thrust: 39 is above 36.6667", "Mean: 29.5 is below 30", "lower bound 10 is above");
+        assertThat(LimitWords.of(motor(limits).evaluation().limits().get(1))
+                        .whole()
+                        .in("ru"))
+                .isEqualTo("не больше 3,9 * [mass]");
+    }
+
+    @Test
+    void doesNotJudgeWithoutAParameterUnlessTheOtherBoundIsBroken() throws Exception {
+        Run run = evaluate("""
+                {column: thrust, atMost: '9 * [mass]'}, {figure: Ratio, atMost: 9}, {figure: Mean, atLeast: 1, atMost: '[mass]'},
+                {column: thrust, atLeast: 1, atMost: '[mass]'}""", Map.of(), FigureLimitsTest::whole);
+
+        assertThat(limits(run, "verdict", "worst"))
+                .containsExactly("not judged|", "not judged|", "not judged|29.5", "fail|0.0");
+        assertThat(verdict(run)).containsSubsequence("Thrust: its bound has no value", "mass", "Ratio: ", "mass");
+    }
+
+    @Test
+    void doesNotJudgeAFigureWithoutAValue() throws Exception {
+        Run run = evaluate("""
+                {figure: 'MAX([Thrust]; "abort")', atMost: 9}, {figure: 'MAX([Thrust]) / MIN([Thrust])', atLeast: 1},
+                {figure: 'MAX([Thrust]) > 1', atLeast: 1}, {figure: 'COUNT([Thrust] > 5; "abort")', atMost: 0}""", MASS, FigureLimitsTest::whole);
+
+        assertThat(limits(run, "verdict")).hasSize(4).containsOnly("not judged");
+    }
+
+    @Test
+    void aGapCountsOnlyWhereTheFigureReads() throws Exception {
+        Run run = evaluate("""
+                {figure: Mean, atMost: 99}, {figure: Mean, atMost: 1}, {figure: Mean, atMost: 99, gap: 10},
+                {figure: 'MAX([Thrust]; "idle")', atMost: 99}, {figure: 'MAX([valve])', atMost: 99},
+                {figure: 'MAX([valve]; [Thrust] > 3)', atMost: 99}""", MASS, t -> t > 24 && t < 34 ? t + "," + t + "," : whole(t));
+
+        assertThat(limits(run, "verdict", "longest_gap_s"))
+                .containsExactly(
+                        "not judged|10.0", "not judged|10.0", "pass|10.0", "pass|0.0", "pass|0.0", "not judged|10.0");
+        assertThat(verdict(run))
+                .contains("Mean: Thrust in the phase 'burn': no readings for 10 s from 24 s on")
+                .contains("is above 1, but data are missing");
+    }
+
+    @Test
+    void doesNotJudgeAFigureWhosePhaseIsNotKnownThroughout() throws Exception {
+        String limits = "{figure: Mean, atMost: 99}, {figure: 'MAX([Thrust])', atMost: 99}";
+
+        assertThat(limits(evaluate(limits, MASS, t -> t > 4 && t < 15 ? t + ",," + t : whole(t)), "verdict"))
+                .containsExactly("not judged", "pass");
+        assertThat(limits(evaluate(limits, MASS, t -> t % 3 == 2 ? whole(t) : t + ",," + t), "verdict"))
+                .as("a slow channel")
+                .containsExactly("pass", "pass");
+    }
+
+    @Test
+    void aRejectedRowCountsOnlyInThePhaseOfTheFigure() throws Exception {
+        String limits = "{figure: Mean, atMost: 99}, {figure: 'MAX([Thrust]; \"idle\")', atMost: 99}";
+
+        for (String row : List.of("30,30,5000", "x,30,30")) {
+            Run run = evaluate(limits, MASS, t -> t == 30 ? row : whole(t));
+
+            assertThat(limits(run, "verdict")).as(row).containsExactly("not judged", "pass");
+            assertThat(verdict(run)).contains("rejected rows");
+        }
+    }
+
+    @Test
+    void onlyTheFiguresOfLimitsMakeRunsOutdated() {
+        String limits = "limits: [{figure: Ratio, atMost: 3}]";
+        ContractSql sql = motor("{figure: Ratio, atMost: 3}").sql().orElseThrow();
+        Function<String, Boolean> isSameWith = figures -> sql.isSame(
+                Reading.contract(COLUMNS, REPORT, figures, limits).sql().orElseThrow());
+
+        assertThat(isSameWith.apply(FIGURES.replace("AVERAGE", "MAX"))).isFalse();
+        assertThat(isSameWith.apply(FIGURES.replace("[Thrust]", "[thrust]"))).isTrue();
+        assertThat(isSameWith.apply(FIGURES.replace("[{", "[{name: Rows, formula: 'COUNT()'}, {")))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {atMost: 1} | needs a column or a figure
+            {figure: Maen, atMost: 1} | neither a named figure nor a formula
+            {figure: thrust, atMost: 1} | is the name of a column
+            {figure: Mean, atMost: 1, phase: burn} | names its phase itself
+            {figure: 'MAX([Thrust]', atMost: 1} | has a mistake at character
+            {column: thrust, atMost: '2 * [Mean]'} | reads the column
+            {column: thrust, atMost: '2 *'} | has a mistake at character
+            """)
+    void refusesAWrongLimitWithItsRemedy(String limit, String reason) {
+        assertThatThrownBy(() -> motor(limit))
+                .isInstanceOf(InvalidContractException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void theCheckOfTheContractFindsAnUnknownPhase() throws IOException {
+        assertThat(SqlCheck.problem(motor("{figure: 'MAX([Thrust]; \"brun\")', atMost: 1}"), Map.of()))
+                .hasValueSatisfying(problem -> assertThat(problem.toString()).contains("landfall.limits", "brun"));
+    }
+
+    private static String whole(int t) {
+        return t + "," + t + "," + t;
+    }
+
+    private static DatasetContract motor(String limits) {
+        return Reading.contract(COLUMNS, REPORT, FIGURES, "limits: [" + limits + "]");
+    }
+
+    private static Run evaluate(String limits, Map<String, String> parameters, IntFunction<String> row)
+            throws IOException, InterruptedException {
+        String text = IntStream.range(0, 40).mapToObj(row).collect(Collectors.joining("\n", "t,valve,thrust\n", "\n"));
+        return runs.of(motor(limits), text, parameters);
+    }
+
+    private static String verdict(Run run) {
+        return RunVerdict.of(run.notes()).orElseThrow().note().english();
+    }
+
+    private static List<String> limits(Run run, String... columns) {
+        return cells(run, ResultTable.LIMITS, columns);
+    }
+
+    private static List<String> cells(Run run, ResultTable table, String... columns) {
+        return run.results().getOrDefault(table, List.of()).stream()
+                .map(row -> Stream.of(columns)
+                        .map(column -> Objects.requireNonNull(row.get(column))
+                                .orElse("")
+                                .toString())
+                        .collect(Collectors.joining("|")))
+                .toList();
+    }
+}

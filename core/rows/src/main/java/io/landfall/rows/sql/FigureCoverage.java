@@ -1,0 +1,121 @@
+package io.landfall.rows.sql;
+
+import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.message.Message;
+import io.landfall.rows.sql.recording.LimitSql;
+import io.landfall.rows.sql.recording.Terms;
+import io.landfall.totals.figure.Figure;
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whether a run has all that a figure reads. Each of its columns is checked in its phase as a limit on that channel would be. No single
+ * reading shows whether a figure keeps its bounds, so each one that is missing matters.
+ */
+final class FigureCoverage {
+    /** Below each reading. */
+    private static final BigDecimal LOWEST = new BigDecimal("-1e300");
+
+    private final SqlEngine engine;
+    private final SqlRequest request;
+    private final RunGaps gaps;
+    private final RejectedReadings rejected;
+    private final Set<String> storedColumns;
+
+    /**
+     * What was measured of a figure or of one of its inputs.
+     *
+     * @param doubt why its value may be wrong
+     * @param longestGap in seconds; empty if the run has no time
+     */
+    record Found(Optional<Message> doubt, Optional<Double> share, Optional<Double> longestGap) {}
+
+    FigureCoverage(
+            SqlEngine engine, SqlRequest request, RunGaps gaps, RejectedReadings rejected, Set<String> storedColumns) {
+        this.engine = engine;
+        this.request = request;
+        this.gaps = gaps;
+        this.rejected = rejected;
+        this.storedColumns = storedColumns;
+    }
+
+    /** The first doubt, the least share and the longest gap among its inputs. */
+    Found of(Figure figure, Optional<BigDecimal> allowedGap) throws SQLException {
+        List<Found> all = new ArrayList<>();
+        for (Figure.Input input : figure.inputs()) {
+            all.add(of(input, allowedGap));
+        }
+        return new Found(
+                all.stream().flatMap(found -> found.doubt.stream()).findFirst(),
+                all.stream().flatMap(found -> found.share.stream()).min(Comparator.naturalOrder()),
+                all.stream().flatMap(found -> found.longestGap.stream()).max(Comparator.naturalOrder()));
+    }
+
+    private Found of(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
+        Limit unbounded = new Limit(
+                input.column().orElse("_row"),
+                Optional.empty(),
+                Optional.empty(),
+                BigDecimal.ZERO,
+                input.phase(),
+                allowedGap,
+                Limit.Formulas.NONE);
+        LimitSql sql = sql(unbounded);
+        LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+        List<String> measured = engine.texts(coverage.figures()).get(0);
+        Optional<Double> longestGap = number(measured.get(4));
+        boolean hasLongGap =
+                longestGap.orElse(0.0) > allowedGap.orElse(BigDecimal.ZERO).doubleValue();
+        Optional<Message> doubt = doubt(input, sql, coverage, hasLongGap);
+        // Texts are no readings for a limit, and a phase may rightly have no rows.
+        boolean hasShare = !measured.get(0).isEmpty() || doubt.isPresent();
+        return new Found(
+                doubt.map(why -> about(input, why)), number(measured.get(3)).filter(any -> hasShare), longestGap);
+    }
+
+    private LimitSql sql(Limit limit) {
+        return new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
+    }
+
+    private Optional<Message> doubt(Figure.Input input, LimitSql sql, LimitCoverage coverage, boolean hasLongGap)
+            throws SQLException {
+        if (rejected.mayHideExceedance(sql(sql.limit().between(Optional.empty(), Optional.of(LOWEST))))) {
+            return Optional.of(Message.of("verdict.rejected-readings"));
+        }
+        String isFilled = Terms.name(sql.limit().column()) + " IS NOT NULL";
+        if (input.column().isPresent() && !any("_applies AND " + isFilled)) {
+            return Optional.of(Message.of("verdict.no-readings"));
+        }
+        if (request.scope().isRecording() && !gaps.hasTime() && any("_applies AND NOT " + isFilled)) {
+            return Optional.of(Message.of("verdict.untimed"));
+        }
+        Optional<Message> gap = request.scope().isRecording() ? coverage.doubt() : Optional.empty();
+        if (gap.isPresent()) {
+            return gap;
+        }
+        // The first rows have no phase until a slow channel has its first reading. If that takes long, it is a gap.
+        String known = "SELECT coalesce(min(_row), 0) FROM " + LimitCoverage.ROWS + " WHERE _applies IS NOT NULL";
+        return hasLongGap || any("_applies IS NULL AND _row > (" + known + ")")
+                ? Optional.of(Message.of("verdict.phase-not-known"))
+                : Optional.empty();
+    }
+
+    private Message about(Figure.Input input, Message why) {
+        return input.column()
+                .map(column -> JudgeRun.about(request.scope().names().spelling(column), input.phase(), why))
+                .orElse(why);
+    }
+
+    private boolean any(String condition) throws SQLException {
+        return engine.number("SELECT count(*) FROM " + LimitCoverage.ROWS + " WHERE " + condition) > 0;
+    }
+
+    private static Optional<Double> number(String returned) {
+        return Optional.of(returned).filter(text -> !text.isEmpty()).map(Double::valueOf);
+    }
+}
