@@ -115,6 +115,18 @@ class CampaignTest {
     }
 
     @Test
+    void showsALimitOnAFigureWithoutATime() throws Exception {
+        rig.sql("""
+                INSERT INTO landfall.rig_limits (number, column_name, at_least, at_least_formula, seconds, verdict, exceedances, worst, _file)
+                VALUES (3, 'Impulse', 30, '3 * [mass]', 0, 'fail', 1, 29.5, 2)""");
+        rig.sql(
+                "INSERT INTO landfall.rig_exceedances (number, column_name, peak, _file) VALUES (3, 'Impulse', 29.5, 2)");
+
+        assertThat(text(RUNS + "/" + high.id()))
+                .contains("3. Impulse at least 3 * [mass] = 30 fail 1 29.5 –", "3. Impulse – – 29.5 –");
+    }
+
+    @Test
     void showsWhatWasMeasuredAndOpensRunsAndTablesThatLackIt() throws Exception {
         List<String> added =
                 List.of("allowed_gap_s", "worst", "worst_row", "worst_s", "measured_share", "longest_gap_s");

@@ -127,6 +127,27 @@ final class FormulasInTheBrowserTest {
     }
 
     @Test
+    void addsAndChangesALimitOnAFigure() throws Exception {
+        open("ru", "/formulas");
+        click("[data-ready] #time button");
+        fillIn("recording", "true", "time", "t", "unit", "ms");
+        apply("#add-figure-limit");
+        click("#add-figure-limit");
+        fillIn("formula", "СРЗНАЧ([force])", "atMost", "0,3 * [lever]");
+        browser.await(".trial[aria-busy=false]", "Показатель равен 1,5");
+        assertThat(PageFit.problems(browser, "formulas-figure-limit")).isEmpty();
+        apply("#limit li");
+        click("#change-limit-0");
+        fillIn("atLeast", "1");
+        apply("#limit li");
+        browser.await("#limit li", "не меньше 1, не больше 0,3 * [lever]");
+        click("#save");
+
+        browser.await(".in-words", "не меньше 1, не больше 0,3 * [lever]");
+        assertThat(inForce.contract().evaluation().limited()).containsExactly("force");
+    }
+
+    @Test
     void setsUpARecordingThatTheContractsEditorKeeps() throws Exception {
         open("ru", "/formulas");
         click("[data-ready] #time button");

@@ -168,6 +168,39 @@ class OwnFormsTest {
     }
 
     @Test
+    void aLimitOnAFigureHasItsValueAndBoundButNoTime() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        runs.declare("{name: t, logicalType: integer}, {name: p, logicalType: number}", "columns: {time: t}", """
+                {property: landfall.figures, value: [{name: 'Mean, bar', formula: 'AVERAGE([p])'}]},
+                {property: landfall.limits, value: [{figure: 'Mean, bar', atMost: '0.5 * [rated]'}]}""");
+        FileRef file = runs.seal(
+                "a.csv",
+                "2026-02-03",
+                "SELECT i AS t, (20 + i)::DOUBLE AS p FROM range(4) r(i)",
+                Map.of(
+                        ResultTable.LIMITS,
+                        """
+                        (number, column_name, at_most, at_most_formula, verdict, exceedances, worst, measured_share, longest_gap_s)
+                        VALUES (1, 'Mean, bar', 20, '0.5 * [rated]', 'fail', 1, 21.5, 1, 0)""",
+                        ResultTable.EXCEEDANCES,
+                        "(number, column_name, peak) VALUES (1, 'Mean, bar', 21.5)"),
+                new RunVerdict(Verdict.FAIL, 1, Message.text("too high")).note());
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .containsSubsequence(
+                        "1|Mean, bar|at most 0.5 * [rated] = 20|21.5|–|100|0|fail|1",
+                        "Mean, bar|at most 0.5 * [rated] = 20|–|–|21.5|–");
+
+        upload(
+                "rig",
+                word("{{limit quantity}}|{{limit requirement}}|{{limit time}}", "{{limit measured [mean, bar]}}"),
+                "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .containsExactly("Mean, bar|at most 0.5 * [rated] = 20|–", "21.5");
+    }
+
+    @Test
     void namesAllMistakesWithTheirPlacesAndTheNearestRightMarks() throws IOException {
         run(new TestRuns(folder));
         FormArchive form = word(

@@ -9,6 +9,7 @@ import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.inspection.LocalInspection;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,13 +39,14 @@ class FormulaTrialTest {
             customProperties:
               - {property: landfall.csv, value: {header: false}}
               - {property: landfall.report, value: {form: recording-summary, columns: {time: t, phase: state}}}
-              - {property: landfall.limits, value: [{column: load, atMost: 50}]}
+              - {property: landfall.limits, value: [{column: load, atMost: '5 * [rated]'},
+                  {figure: 'AVERAGE([load]; "cold")', atLeast: '3 * [rated]'}, {column: load, atMost: '[raetd]'}]}
             """;
     private static final SourceFile FILE = new SourceFile(
             "run.csv",
             new BytesOriginal("10\n12\n900\n15\n30\n40\n22\n".getBytes(StandardCharsets.UTF_8)),
             Instant.EPOCH,
-            Map.of(),
+            Map.of("card.rated", "10"),
             "");
 
     @TempDir
@@ -61,6 +63,24 @@ class FormulaTrialTest {
 
             assertThat(result(preview(trial, "[heat] * 2", "limit:1")).exceedances())
                     .containsExactly(new FormulaPreview.Exceedance(2, 2.5, 2.5, 80));
+        }
+    }
+
+    @Test
+    void showsTheValueOfALimitedFigureAndNamesAMissingParameter() throws Exception {
+        try (FormulaTrial trial = new FormulaTrial(Hdfs.connect("file:" + folder), Duration.ofMinutes(2))) {
+            FormulaPreview.Result figure = result(preview(trial, "[heat] * 2", "limit:2"));
+
+            // The spike becomes 13.5, so the cold loads are 20, 24, 27 and 30.
+            assertThat(new BigDecimal(figure.rows().get(0).values().get(0))).isEqualByComparingTo("25.25");
+            assertThat(figure.bounds()).containsExactly(30.0);
+            assertThat(figure.counts().broken()).isOne();
+            assertThat(preview(trial, "[heat] * 2", "limit:3")
+                            .mistake()
+                            .orElseThrow()
+                            .message()
+                            .english())
+                    .contains("raetd");
         }
     }
 
@@ -106,6 +126,7 @@ class FormulaTrialTest {
                 subject,
                 "1",
                 FILE,
-                () -> LocalInspection.inspect(contract, FILE.name(), FILE.original(), Instant.EPOCH, Map.of()));
+                () -> LocalInspection.inspect(
+                        contract, FILE.name(), FILE.original(), Instant.EPOCH, FILE.parameters()));
     }
 }
