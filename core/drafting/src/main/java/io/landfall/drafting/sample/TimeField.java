@@ -40,6 +40,9 @@ public record TimeField(
     /** A number that stays for so many rows is rather an hour meter than the time of the rows. */
     private static final int COARSE = 30;
 
+    /** Fewer durations may rise in equal steps by chance. */
+    private static final int MIN_TICKS = 10;
+
     /** The S of a serial number, as in {@code S/No}, is no unit. */
     private static final Pattern SERIAL = Pattern.compile("(?i)s[\\W_]*(n[or]?|num|number|[#№])\\W*");
 
@@ -78,7 +81,8 @@ public record TimeField(
                         .max(Comparator.comparing((TimeField field) -> !field.countsRows())
                                 .thenComparing(field -> field.parts.isEmpty())
                                 .thenComparing(TimeField::isClock)
-                                .thenComparing(field -> field.column.count(Sign.TIMESTAMP) > 0));
+                                .thenComparing(field -> field.column.count(Sign.TIMESTAMP) > 0)
+                                .thenComparing(field -> !field.isClock && namesTime(field.column.header)));
     }
 
     /** Such as {@code Time step}, with the values 1, 2, 3. */
@@ -113,13 +117,25 @@ public record TimeField(
                                         .isPresent()
                                 || CleanNames.Heading.of(column.header).name().equals("t")));
         String unit = DraftChannels.unit(column);
-        return isCalledSo
+        return (isCalledSo || ticksInUnitOfTime(column, columns, rows))
                         && DraftChannels.hasNumbers(column)
                         && ColumnTypes.kind(column) != CellKind.TIME
                         && (unit.isEmpty() || Unit.of(unit).isPresent() || !Vocabulary.isUnit(unit))
                 ? Optional.of(new TimeField(column, Optional.empty(), Readings.ofNumbers(rows, column), false))
                         .filter(field -> !field.mayBeCalendar())
                 : Optional.empty();
+    }
+
+    /**
+     * In any language and place, a field with a unit of time that rises in equal steps is a time. Durations do not rise so, but an hour
+     * meter in a log of days does.
+     */
+    private static boolean ticksInUnitOfTime(ColumnProfile column, List<ColumnProfile> columns, List<Row> rows) {
+        return Unit.of(DraftChannels.unit(column))
+                .filter(unit -> unit.factor() == 1 || columns.stream().noneMatch(TimeField::isDate))
+                .map(any -> Readings.ofNumbers(rows, column))
+                .filter(times -> times.size() >= MIN_TICKS && times.isRegular())
+                .isPresent();
     }
 
     /** A field that behaves like a time, whatever it is called. */

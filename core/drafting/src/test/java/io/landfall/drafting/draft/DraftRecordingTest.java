@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,6 +218,31 @@ class DraftRecordingTest {
 
         assertThat(run.time()).isEqualTo(new TimeBase.Elapsed("a_time", Unit.SECONDS, false));
         assertThat(run.plots()).containsExactly("a_load");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"A_Temps[s], SECONDS", "Tiempo (ms), MILLISECONDS", "Czas/min, MINUTES", "Длительность [с], SECONDS"})
+    void findsATimeByItsUnitInAnyLanguageAndPlace(String header, Unit unit) throws IOException {
+        Recording run = recording(
+                table("S/No," + header + ",Load[kN]", row -> (1 + 5 * row) + ".0," + row / 4.0 + "," + wave(row)));
+
+        assertThat(run.time())
+                .isInstanceOfSatisfying(
+                        TimeBase.Elapsed.class, time -> assertThat(time.unit()).isEqualTo(unit));
+        assertThat(run.plots()).containsExactly("load");
+    }
+
+    @Test
+    void takesNoDurationAndNoHourMeterForTheTime() throws IOException {
+        String laps = table("Lap,Result (s),Load[kN]", row -> row + "," + (60 + row * 7 % 11) + "," + wave(row));
+        String days = table(
+                "Day,Meter (h),Load[kN]",
+                row -> LocalDate.of(2026, 1, 1).plusDays(row) + "," + 24 * row + "," + wave(row));
+        String both = table("Meter (s),Time (s),Load[kN]", row -> (500 + row) + "," + row + "," + wave(row));
+
+        assertThat(Recording.of(draft(laps))).isEmpty();
+        assertThat(Recording.of(draft(days))).isEmpty();
+        assertThat(recording(both).time().column()).isEqualTo("time");
     }
 
     @ParameterizedTest
