@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -257,9 +258,29 @@ class SqlOverFilesTest {
 
         assertThat(second.notes()).startsWith("Verdict: fail, 1 exceedance. rpm: 4000 is above 999");
         assertThat(second.codedNotes()).filteredOn(RunVerdict::isNote).hasSize(1);
-        assertThat(second.parts(Part.Kind.TABLE)).map(Part::rows).containsExactly(1L, 1L, 1L, 2L);
+        assertThat(second.parts(Part.Kind.TABLE)).map(Part::rows).containsExactly(1L, 1L, 1L, 2L, 1L);
         assertThat(RunningJob.query("SELECT rpm FROM " + job.parquet(second, Part.Kind.CURATED) + " WHERE t = 20"))
                 .containsExactly("20.5");
+    }
+
+    @Test
+    void aChannelThatNeverMovesIsFrozenIfItMovedInAnEarlierRun() throws Exception {
+        assertThat(pumpRun("first.csv", t -> 800).notes()).contains("Verdict: pass");
+        assertThat(pumpRun("second.csv", t -> 800 + t * 3 % 7).notes()).contains("Verdict: pass");
+
+        assertThat(pumpRun("third.csv", t -> 803).notes())
+                .filteredOn(note -> note.startsWith("Verdict: not judged"))
+                .singleElement()
+                .asString()
+                .endsWith("'rpm' stands still at 803 for 99 s from 1 s on");
+    }
+
+    private LedgerEntry pumpRun(String name, IntUnaryOperator rpm) throws Exception {
+        String rows = IntStream.rangeClosed(1, 100)
+                .mapToObj(t -> 1_000 * t + "," + rpm.applyAsInt(t))
+                .collect(Collectors.joining("\n", "t,rpm\n", "\n"));
+        job.drop("pumps", name, rows.getBytes(StandardCharsets.UTF_8));
+        return job.closed("pumps", name, 1);
     }
 
     @Test
@@ -268,7 +289,7 @@ class SqlOverFilesTest {
         LedgerEntry entry = job.closed("pumps", "broken.csv", 1);
 
         assertThat(entry.status()).as(entry.toString()).isEqualTo(Status.SEALED);
-        assertThat(entry.parts(Part.Kind.TABLE)).map(Part::rows).containsExactly(1L, 1L, 0L, 0L);
+        assertThat(entry.parts(Part.Kind.TABLE)).map(Part::rows).containsExactly(1L, 1L, 0L, 0L, 0L);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ContractStore;
@@ -31,12 +32,14 @@ import org.slf4j.LoggerFactory;
  * @param others files of other datasets whose rows the SQL reads, by {@link FileOrder}
  * @param sameKeys the rules of those datasets that have one row for each key and no history yet; missing in manifests of 1.0
  * @param contracts hashes of the contracts that name the columns of the datasets in which formulas look values up
+ * @param standstills how the channels of a recording with limits stood still in its last runs
  */
 public record SqlInputs(
         String engine,
         List<OtherFile> others,
         Optional<Map<String, SameKey>> sameKeys,
-        Optional<Map<String, String>> contracts) {
+        Optional<Map<String, String>> contracts,
+        Optional<Map<String, UsualStandstill>> standstills) {
     /** The engine of this version of Landfall. */
     public static final String ENGINE = "DuckDB v2.0.0";
 
@@ -46,6 +49,7 @@ public record SqlInputs(
         others = List.copyOf(others);
         sameKeys = sameKeys.map(Map::copyOf);
         contracts = contracts.map(Map::copyOf);
+        standstills = standstills.map(Map::copyOf);
     }
 
     /**
@@ -83,7 +87,20 @@ public record SqlInputs(
             contracts.keySet().retainAll(others.stream().map(OtherFile::dataset).toList());
         }
         return new SqlInputs(
-                ENGINE, others, Optional.of(sameKeys), Optional.of(contracts).filter(any -> !any.isEmpty()));
+                ENGINE,
+                others,
+                Optional.of(sameKeys),
+                Optional.of(contracts).filter(any -> !any.isEmpty()),
+                Optional.empty());
+    }
+
+    /** The same with what the stored runs of a dataset show, if it is a recording with limits. */
+    public SqlInputs withEarlierRuns(DatasetContract contract, Hdfs hdfs) throws IOException {
+        if (contract.evaluation().limits().isEmpty() || Recording.of(contract).isEmpty()) {
+            return this;
+        }
+        return new SqlInputs(
+                engine, others, sameKeys, contracts, Optional.of(UsualStandstill.inLastRuns(contract.dataset(), hdfs)));
     }
 
     public Map<String, DatasetContract> lookedUp(Hdfs hdfs) throws IOException {

@@ -134,7 +134,8 @@ public final class ApplySql implements AutoCloseable {
                 CHECK_MEMORY,
                 isCheck,
                 Scope.of(contract, rest),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
         try (SqlProcess process = new SqlProcess(CHECK_MEMORY, CHECK_TIME)) {
             SqlAnswer answer = process.run(folder, request);
             return answer.mistakes().stream()
@@ -181,7 +182,8 @@ public final class ApplySql implements AutoCloseable {
                     process.memory(),
                     false,
                     Scope.of(file.contract(), file.inputs().lookedUp(store)),
-                    Optional.empty());
+                    Optional.empty(),
+                    file.inputs().standstills().orElse(Map.of()));
             if (file.hasLimits() && file.invalidRows() > 0) {
                 new InvalidCells(file, request).write(hdfs, folder);
             }
@@ -257,7 +259,8 @@ public final class ApplySql implements AutoCloseable {
                     process.memory(),
                     false,
                     Scope.of(contract, lookedUp),
-                    Optional.of(subject));
+                    Optional.of(subject),
+                    Map.of());
             Optional<FormulaPreview.Mistake> mistake = process.run(folder, request).mistakes().stream()
                     .map(first -> new FormulaPreview.Mistake(subject, "", 0, 0, first.withPlace()))
                     .findFirst();

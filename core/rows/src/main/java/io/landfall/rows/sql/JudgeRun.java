@@ -32,6 +32,7 @@ final class JudgeRun {
     private final RejectedReadings rejected;
     private final RunFigures figures;
     private final RunGaps gaps;
+    private final FrozenChannels frozen;
 
     /**
      * What was found of a limit.
@@ -47,6 +48,8 @@ final class JudgeRun {
         this.rejected = rejected;
         this.gaps =
                 RunGaps.of(engine, ResultTables.STORED, rejected.withStoredRows(), request.members(), request.scope());
+        this.frozen = FrozenChannels.find(engine, request);
+        gaps.add(frozen);
     }
 
     /** Fills the tables of verdict, limits and exceedances. The contract must have a limit. */
@@ -256,7 +259,7 @@ final class JudgeRun {
         return Message.of("common.about").with("subject", subject).with("message", finding);
     }
 
-    private Message reasons(List<RunVerdict> limits) {
+    private Message reasons(List<RunVerdict> limits) throws SQLException {
         List<Message> all = limits.stream()
                 .flatMap(limit -> limit.reasons().ifAny().stream())
                 .distinct()
@@ -265,6 +268,7 @@ final class JudgeRun {
         if (all.size() > MAX_REASONS) {
             shown.add(Message.of("verdict.more").with("count", all.size() - MAX_REASONS));
         }
+        shown.addAll(frozen.remarks());
         if (rejected.rows() > 0) {
             shown.add(Message.of("verdict.rejected-rows").with("rows", rejected.rows()));
         }

@@ -30,6 +30,7 @@ final class LimitCoverage {
     private final RunGaps run;
     private final LimitSql sql;
     private final Limit limit;
+    private final List<String> channels;
     private final String gaps;
     private final boolean hasGaps;
 
@@ -44,9 +45,10 @@ final class LimitCoverage {
         this.run = run;
         this.sql = sql;
         this.limit = sql.limit();
-        this.gaps = run.in(evaluation.withInputs(limit.column()).stream()
+        this.channels = evaluation.withInputs(limit.column()).stream()
                 .filter(column -> column.equals(limit.column()) || isRecorded(column, stored))
-                .toList());
+                .toList();
+        this.gaps = run.in(channels);
         this.hasGaps = any(gaps);
         if (limit.phase().isPresent()) {
             List<String> inputs = deciding().stream()
@@ -182,9 +184,10 @@ final class LimitCoverage {
                     + inPhase(RunGaps.tooLong(gaps, limit)) + " WHERE _length >= " + Terms.number(limit.seconds())
                     + " ORDER BY _length DESC, _since LIMIT 1");
             if (!longest.isEmpty()) {
-                return Optional.of(Message.of("verdict.gap")
-                        .with("seconds", new BigDecimal(longest.get(0).get(0)).stripTrailingZeros())
-                        .with("from", new BigDecimal(longest.get(0).get(1)).stripTrailingZeros()));
+                return Optional.of(run.doubt(
+                        channels,
+                        new BigDecimal(longest.get(0).get(1)),
+                        new BigDecimal(longest.get(0).get(0))));
             }
             if (any(beyond + " JOIN " + gaps + " ON _clock >= _from AND _clock <= _to")) {
                 return Optional.of(Message.of("verdict.at-gap"));

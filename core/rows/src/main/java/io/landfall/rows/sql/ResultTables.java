@@ -68,6 +68,9 @@ final class ResultTables {
         }
         if (!evaluation.limits().isEmpty()) {
             create(ResultTable.VERDICT, ResultTable.LIMITS, ResultTable.EXCEEDANCES);
+            if (isRecording) {
+                create(ResultTable.STANDSTILLS);
+            }
             RejectedReadings rejected = RejectedReadings.read(engine, folder, request, result);
             Set<String> columns = engine.columns(result).keySet();
             RunFigures figures = new RunFigures(engine, request, relation(stored, columns));

@@ -2,6 +2,7 @@ package io.landfall.rows.sql;
 
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.recording.Placeholders;
+import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.formula.Scope;
 import io.landfall.rows.sql.recording.LimitSql;
 import io.landfall.rows.sql.recording.Terms;
@@ -13,10 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds where the channels of a run were not measured. A gap has {@code _from} and {@code _to}, the times of the readings around it, and
- * its {@code _length}. At an edge of the file there is no such reading, and that time is infinite.
+ * its {@code _length}. At an edge of the file there is no such reading, and that time is infinite. A stretch in which a channel is
+ * frozen is a gap too, although it has readings.
  */
 final class RunGaps {
     /** The rows with {@code _clock}: their seconds, which go on where the recorder's clock starts again; and the {@code _member} of a zip. */
@@ -41,6 +44,9 @@ final class RunGaps {
 
     /** The tables of gaps, by the condition of the rows that have a reading. Complete channels share one. */
     private final Map<String, String> tables = new HashMap<>();
+
+    /** Relations with the frozen stretches, by column. */
+    private final Map<String, String> frozen = new HashMap<>();
 
     private RunGaps(SqlEngine engine, Placeholders placeholders, List<SqlRequest.Member> members) {
         this.engine = engine;
@@ -85,8 +91,39 @@ final class RunGaps {
         return engine.number("SELECT count(*) FROM " + SPAN + " WHERE _end > _start") > 0;
     }
 
+    /** From now on, the frozen stretches of these channels are gaps. */
+    void add(FrozenChannels channels) {
+        frozen.putAll(channels.asGaps());
+    }
+
     /** A relation with the gaps of each of some columns; without columns, those between the rows. */
     String in(Collection<String> columns) throws SQLException {
+        return Stream.concat(Stream.of(withoutReadings(columns)), frozenIn(columns).stream())
+                .collect(Collectors.joining(" UNION FROM ", "(FROM ", ")"));
+    }
+
+    private List<String> frozenIn(Collection<String> columns) {
+        return columns.stream()
+                .flatMap(column -> Stream.ofNullable(frozen.get(column)))
+                .toList();
+    }
+
+    /** Why a limit is not judged in a part of the gaps of some columns. */
+    Message doubt(Collection<String> columns, BigDecimal from, BigDecimal seconds) throws SQLException {
+        String overlaps = " WHERE _to > " + Terms.number(from) + " AND _from < " + Terms.number(from.add(seconds));
+        for (String stretches : frozenIn(columns)) {
+            if (engine.number("SELECT count(*) FROM " + stretches + overlaps) > 0) {
+                return Message.of("verdict.frozen-gap")
+                        .with("seconds", seconds.stripTrailingZeros())
+                        .with("from", from.stripTrailingZeros());
+            }
+        }
+        return Message.of("verdict.gap")
+                .with("seconds", seconds.stripTrailingZeros())
+                .with("from", from.stripTrailingZeros());
+    }
+
+    private String withoutReadings(Collection<String> columns) throws SQLException {
         List<String> found = new ArrayList<>();
         for (String column : columns) {
             String isRead = "(%1$s IS NOT NULL AND (isnan(TRY_CAST(%1$s AS DOUBLE)) OR %2$s) IS NOT TRUE)"
@@ -154,9 +191,9 @@ final class RunGaps {
         return "(FROM " + gaps + " WHERE _length > " + Terms.number(limit.gap().orElse(BigDecimal.ONE.negate())) + ")";
     }
 
-    /** The rows as {@link LimitSql} needs them. */
+    /** The rows as {@link LimitSql} needs them. A frozen stretch does not interrupt an exceedance. */
     String inPieces(Limit limit) throws SQLException {
-        String gaps = tooLong(in(List.of(limit.column())), limit);
+        String gaps = tooLong(withoutReadings(List.of(limit.column())), limit);
         return engine.number("SELECT count(*) FROM " + gaps) == 0
                 ? "(SELECT *, 0 AS _piece FROM " + ROWS + ")"
                 : "(FROM " + ROWS + " ASOF LEFT JOIN (SELECT _to AS _piece FROM " + gaps + ") ON _clock >= _piece)";

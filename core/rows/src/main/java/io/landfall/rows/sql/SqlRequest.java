@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.rows.manifest.UsualStandstill;
 import io.landfall.rows.sql.formula.Scope;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param memory bytes that the engine may take
  * @param isCheck whether only mistakes are looked for, and nothing is written
  * @param preview the column, rule or limit to show, in which case no rows are written
+ * @param standstills how its channels stood still in earlier runs
  */
 record SqlRequest(
         ContractSql sql,
@@ -40,7 +42,8 @@ record SqlRequest(
         long memory,
         boolean isCheck,
         Scope scope,
-        Optional<String> preview) {
+        Optional<String> preview,
+        Map<String, UsualStandstill> standstills) {
     /** A file of a zip, with the columns that it has, filled or not. */
     record Member(long firstRow, List<String> columns) {}
 

@@ -63,7 +63,9 @@ public record TypedFile(
     }
 
     SqlInputs inputs() {
-        return manifest.sql().orElse(new SqlInputs(SqlInputs.ENGINE, List.of(), Optional.empty(), Optional.empty()));
+        return manifest.sql()
+                .orElse(new SqlInputs(
+                        SqlInputs.ENGINE, List.of(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     /** Whether its parts stay, and SQL only finds the warnings. */

@@ -86,7 +86,8 @@ class SqlProcessTest {
                 MEMORY,
                 isCheck,
                 Scope.NONE,
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     @ParameterizedTest
@@ -369,7 +370,8 @@ class SqlProcessTest {
                 1L << 30,
                 false,
                 Scope.NONE,
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     @Test

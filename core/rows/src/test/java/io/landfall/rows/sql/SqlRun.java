@@ -63,7 +63,8 @@ final class SqlRun {
                         1L << 30,
                         false,
                         Scope.NONE,
-                        Optional.empty()));
+                        Optional.empty(),
+                        Map.of()));
         if (!answer.mistakes().isEmpty()) {
             throw new AssertionError(answer.mistakes());
         }

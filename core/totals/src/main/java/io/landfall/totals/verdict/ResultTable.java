@@ -16,7 +16,10 @@ public enum ResultTable {
     EXCEEDANCES("number BIGINT, column_name STRING, from_row BIGINT, to_row BIGINT, peak_row BIGINT, from_s DOUBLE,"
             + " to_s DOUBLE, peak_s DOUBLE, peak DOUBLE"),
     CHANGED_VALUES("column_name STRING, row_number BIGINT, at_s DOUBLE, old_value DOUBLE, new_value DOUBLE"),
-    WARNED_ROWS("row_number BIGINT, rule STRING, message STRING");
+    WARNED_ROWS("row_number BIGINT, rule STRING, message STRING"),
+    /** A row for each recorded channel. The last three columns are about its longest frozen stretch. */
+    STANDSTILLS(
+            "column_name STRING, usual_s DOUBLE, rest_value DOUBLE, frozen_s DOUBLE, from_s DOUBLE, to_s DOUBLE, value DOUBLE");
 
     /** A table lists at most so many rows for each limit, column or rule of a file. Counts and verdicts include the others. */
     public static final int MAX_ROWS = 10_000;

@@ -226,7 +226,7 @@ public final class LandUnit {
         boolean wholeFiles = !contract.fileRules().keys().isEmpty() && !Upgrade.isFinished(hdfs);
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
         Optional<SqlInputs> sql = RuleScreen.needsSql(contract)
-                ? Optional.of(SqlInputs.now(contract.sql().orElseThrow(), hdfs))
+                ? Optional.of(SqlInputs.now(contract.sql().orElseThrow(), hdfs).withEarlierRuns(contract, hdfs))
                 : Optional.empty();
         return new Manifest(
                 claim.unit(),

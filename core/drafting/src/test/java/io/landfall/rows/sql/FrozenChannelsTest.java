@@ -1,0 +1,265 @@
+package io.landfall.rows.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.drafting.trial.EvaluatedRuns;
+import io.landfall.drafting.trial.EvaluatedRuns.Run;
+import io.landfall.reading.layout.Reading;
+import io.landfall.rows.manifest.UsualStandstill;
+import io.landfall.rows.sql.GeneratedChannel.Fault;
+import io.landfall.rows.sql.standstill.ChannelWatch;
+import io.landfall.totals.verdict.ResultTable;
+import io.landfall.totals.verdict.RunVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs of a crane with a row for each second from 0 to 200. It lifts from 50 to 150. */
+class FrozenChannelsTest {
+    private static final String COLUMNS = """
+            {name: t, logicalType: number}, {name: hoist, logicalType: number}, {name: b, logicalType: number},
+            {name: a, logicalType: number, customProperties: [{property: landfall.spikes, value: {jump: 100000, rows: 61}}]},
+            {name: sum, logicalType: number, customProperties: [{property: landfall.formula, value: '[a] + [b]'}]},
+            {name: mode, logicalType: string, customProperties: [{property: landfall.phases,
+              value: {list: [{name: lift, when: '[hoist] > 100'}, {name: idle}]}}]}""";
+    private static final String A = "column: a, atMost: 50";
+    private static final String B = "column: b, atMost: 50";
+    private static final String PASS = "pass";
+    private static final String OPEN = "not judged";
+
+    private static EvaluatedRuns runs;
+
+    @BeforeAll
+    static void shareOneProcess(@TempDir Path folder) throws IOException {
+        runs = new EvaluatedRuns(folder);
+    }
+
+    @AfterAll
+    static void endTheProcess() throws IOException {
+        runs.close();
+    }
+
+    @Test
+    void aFrozenChannelIsNamedAndVoidsItsOwnLimitsAndThoseOfItsFormulas() throws Exception {
+        Run run = judge(t -> row(t, t >= 20 ? 21.5 : noise(t), noise(t)), A, "column: sum, atMost: 99", B);
+
+        assertThat(table(run, ResultTable.LIMITS, "verdict", "measured_share", "longest_gap_s"))
+                .containsExactly("not judged|0.1|180.0", "not judged|0.1|180.0", "pass|1.0|0.0");
+        assertThat(table(run, ResultTable.STANDSTILLS, "column_name", "frozen_s", "from_s", "to_s", "value"))
+                .containsExactly("hoist|0.0|||", "b|0.0|||", "a|180.0|20.0|200.0|21.5");
+        assertThat(note(run))
+                .contains("sum: a channel stands still for 180 s from 20 s on")
+                .containsOnlyOnce("'a' stands still at 21.5 for 180 s from 20 s on");
+    }
+
+    @Test
+    void aLimitOnAFigureIsNotJudgedIfItReadsAFrozenStretch() throws Exception {
+        Run run = judge(
+                t -> row(t, t >= 160 ? 21.5 : noise(t), noise(t)),
+                "figure: 'AVERAGE([a])', atMost: 50",
+                "figure: 'AVERAGE([a]; \"lift\")', atMost: 50",
+                "figure: 'AVERAGE([b])', atMost: 50");
+
+        assertThat(verdicts(run)).containsExactly(OPEN, PASS, PASS);
+    }
+
+    @Test
+    void aLimitPassesIfItsChannelFreezesOutsideItsPhaseOrWithinItsGap() throws Exception {
+        Run run = judge(
+                t -> row(t, t >= 160 && t < 190 ? 21.5 : noise(t), noise(t)),
+                A + ", phase: lift",
+                A + ", gap: 30",
+                A + ", gap: 29",
+                A + ", phase: idle");
+
+        assertThat(verdicts(run)).containsExactly(PASS, PASS, OPEN, OPEN);
+    }
+
+    @Test
+    void aFrozenChannelWithoutLimitsIsOnlyNamed() throws Exception {
+        assertThat(note(judge(t -> row(t, noise(t), t >= 100 ? 21.5 : noise(t)), A)))
+                .isEqualTo("Verdict: pass; 'b' stands still at 21.5 for 100 s from 100 s on");
+    }
+
+    @Test
+    void anExceedanceFailsBesideAFrozenStretchAndAcrossIt() throws Exception {
+        Run run = judge(
+                t -> row(
+                        t,
+                        t >= 100 ? 21.5 : t == 40 ? 51 : noise(t),
+                        t >= 100 && t < 130 ? 60 : t >= 130 && t < 150 ? 40 + noise(t) : noise(t)),
+                A,
+                B + ", seconds: 45");
+
+        assertThat(verdicts(run)).containsExactly("fail", "fail");
+        assertThat(note(run)).contains("2 exceedances", "'a' stands still", "'b' stands still");
+    }
+
+    @Test
+    void aFrozenChannelDecidesNoPhase() throws Exception {
+        Run run = judge(
+                t -> t + "," + (t < 50 ? noise(t) : t < 100 ? 900 + noise(t) : t < 130 ? noise(t) : 21.5) + ","
+                        + (t == 170 ? 60 : noise(t)) + ",1\n",
+                A + ", phase: lift");
+
+        assertThat(verdicts(run)).containsExactly(OPEN);
+    }
+
+    @Test
+    void emptyCellsHideNoFrozenChannelAndAMendedSpikeIsNone() throws Exception {
+        Run run = judge(
+                t -> row(
+                        t,
+                        t >= 80 && t < 105 ? 1e6 + noise(t) : noise(t),
+                        t % 3 == 1 ? "" : t % 30 == 2 ? -9999 : t > 90 ? 21.5 : noise(t)),
+                A,
+                B);
+
+        assertThat(verdicts(run)).containsExactly(PASS, OPEN);
+    }
+
+    @Test
+    void earlierRunsShowWhetherAChannelUsuallyMoves() {
+        UsualStandstill lively =
+                watch(FrozenChannelsTest::noise, UsualStandstill.UNKNOWN).usual();
+        UsualStandstill toggled = watch(t -> t / 2 % 2, UsualStandstill.UNKNOWN).usual();
+        UsualStandstill resting =
+                watch(t -> t < 60 ? 0 : noise(t), UsualStandstill.UNKNOWN).usual();
+        UsualStandstill calm =
+                watch(t -> t < 100 ? t : 100.5, UsualStandstill.UNKNOWN).usual();
+
+        assertThat(watch(t -> 7, UsualStandstill.UNKNOWN).frozen()).isEmpty();
+        assertThat(watch(t -> 7, lively).frozen()).hasSize(1);
+        assertThat(watch(t -> 0, lively).frozen()).hasSize(1);
+        assertThat(watch(t -> 1, toggled).frozen()).isEmpty();
+        assertThat(watch(t -> 0, resting).frozen()).isEmpty();
+        assertThat(watch(t -> 7, resting).frozen()).hasSize(1);
+        assertThat(watch(t -> t > 100 ? 7 : noise(t), lively).frozen()).hasSize(1);
+        assertThat(watch(t -> t > 100 ? 7 : noise(t), lively.plus(calm)).frozen())
+                .isEmpty();
+    }
+
+    @Test
+    void aSensorThatStaysBrokenNeverBecomesUsual() {
+        UsualStandstill earlier = UsualStandstill.UNKNOWN;
+        for (IntToDoubleFunction run : List.<IntToDoubleFunction>of(t -> t > 100 ? 0 : noise(t), t -> 0, t -> 0)) {
+            ChannelWatch.Finding found = watch(run, earlier);
+
+            assertThat(found.frozen()).hasSize(1);
+            earlier = earlier.plus(found.usual());
+        }
+    }
+
+    @Test
+    void frozenChannelsNeverPassAndQuantisedAndRestingOnesDo() throws Exception {
+        generate(0, 3);
+    }
+
+    @Test
+    @Tag("long")
+    void frozenChannelsNeverPassAndQuantisedAndRestingOnesDoInManyCases() throws Exception {
+        generate(1_000, 100);
+    }
+
+    /** A good run has a limit on each kind of channel. A bad one has a limit on each lively kind with each fault. */
+    private static void generate(int firstSeed, int seeds) throws Exception {
+        List<String> failed = new ArrayList<>();
+        for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            int rows = 600 + random.nextInt(2_400);
+            Run good = limited(Stream.of(GeneratedChannel.values())
+                    .map(kind -> kind.readings(random, rows))
+                    .toList());
+            if (!note(good).equals("Verdict: pass")) {
+                failed.add("seed " + seed + ": " + note(good));
+            }
+            List<double[]> frozen = new ArrayList<>();
+            for (GeneratedChannel kind : GeneratedChannel.LIVELY) {
+                Stream.of(Fault.values())
+                        .filter(fault -> kind != GeneratedChannel.ALTIMETER || fault != Fault.AT_ZERO)
+                        .forEach(fault -> frozen.add(kind.frozen(random, rows, fault)));
+            }
+            assertThat(verdicts(limited(frozen)))
+                    .as("seed %s", seed)
+                    .hasSameSizeAs(frozen)
+                    .containsOnly(OPEN);
+        }
+        assertThat(failed).hasSizeLessThanOrEqualTo(seeds / 50);
+    }
+
+    private static Run limited(List<double[]> channels) throws Exception {
+        List<String> names = IntStream.range(0, channels.size())
+                .mapToObj(index -> "c" + index)
+                .toList();
+        String rows = IntStream.range(0, channels.get(0).length)
+                .mapToObj(row -> channels.stream()
+                        .map(channel -> "," + channel[row])
+                        .collect(Collectors.joining("", row / 10.0 + "", "\n")))
+                .collect(Collectors.joining());
+        return runs.of(
+                Reading.contract(
+                        names.stream()
+                                .map(name -> ", {name: " + name + ", logicalType: number}")
+                                .collect(Collectors.joining("", "{name: t, logicalType: number}", "")),
+                        "report: {form: recording-summary, columns: {time: t}}",
+                        "limits: "
+                                + names.stream()
+                                        .map(name -> "{column: " + name + ", atMost: 1000000}")
+                                        .toList()),
+                "t," + String.join(",", names) + "\n" + rows);
+    }
+
+    private static ChannelWatch.Finding watch(IntToDoubleFunction readings, UsualStandstill earlier) {
+        ChannelWatch watch = new ChannelWatch();
+        IntStream.rangeClosed(0, 200).forEach(t -> watch.add(t, readings.applyAsDouble(t)));
+        return watch.finish(200, earlier);
+    }
+
+    /** From 20 to 26, and never the same twice in a row. */
+    private static int noise(int t) {
+        return 20 + t * 3 % 7;
+    }
+
+    private static String row(int t, Object a, Object b) {
+        return t + "," + (t >= 50 && t <= 150 ? 900 : 0) + "," + a + "," + b + "\n";
+    }
+
+    private static Run judge(IntFunction<String> rows, String... limits) throws IOException, InterruptedException {
+        return runs.of(
+                Reading.contract(
+                        COLUMNS,
+                        "report: {form: recording-summary, columns: {time: t, phase: mode}}",
+                        "limits: [{" + String.join("}, {", limits) + "}]"),
+                IntStream.rangeClosed(0, 200).mapToObj(rows).collect(Collectors.joining("", "t,hoist,a,b\n", "")));
+    }
+
+    private static String note(Run run) {
+        return RunVerdict.of(run.notes()).orElseThrow().note().english();
+    }
+
+    private static List<String> verdicts(Run run) {
+        return table(run, ResultTable.LIMITS, "verdict");
+    }
+
+    private static List<String> table(Run run, ResultTable table, String... names) {
+        return run.results().getOrDefault(table, List.of()).stream()
+                .map(row -> Stream.of(names)
+                        .map(row::get)
+                        .map(value -> value.orElse("").toString())
+                        .collect(Collectors.joining("|")))
+                .toList();
+    }
+}

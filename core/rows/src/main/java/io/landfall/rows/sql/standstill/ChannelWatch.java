@@ -1,0 +1,208 @@
+package io.landfall.rows.sql.standstill;
+
+import io.landfall.rows.manifest.UsualStandstill;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * Takes the readings of a channel in their order, and finds where it is frozen. Its memory does not grow with the run. A standstill is
+ * frozen if all of this holds:
+ *
+ * <ol>
+ *   <li>The channel stops suddenly, which a switch, a set value and a quantised channel do not. If it hardly changes in the whole run,
+ *       earlier runs must show that it usually does.
+ *   <li>The value is not one at which the channel rests, as an altimeter does on the ground.
+ *   <li>It is much longer than the ordinary standstills of this run and of earlier ones.
+ * </ol>
+ */
+public final class ChannelWatch {
+    static final int MUCH_LONGER = 5;
+
+    /** Fewer equal readings happen by chance. */
+    private static final int MIN_READINGS = 15;
+
+    /** Only the longest standstills are judged; the others count as ordinary. */
+    private static final int MAX_JUDGED = 1_000;
+
+    private static final int RING = 2 * Side.MAX_CHANGES + 1;
+    private static final double FULL_PERCENT = 100;
+
+    /** Noise spans about seven of its mean steps. A channel that spans more has travelled. */
+    private static final int TRAVEL_STEPS = 20;
+
+    /** The last standstills, most of them of one reading, by their number modulo {@link #RING}. */
+    private final Standstill[] ring = new Standstill[RING];
+
+    private final Queue<Candidate> candidates = new PriorityQueue<>(Comparator.comparingLong(Candidate::readings));
+    private long ended;
+    private long lastSudden = -RING;
+    private long readings;
+    private long longestOrdinary;
+    private double least = Double.POSITIVE_INFINITY;
+    private double most = Double.NEGATIVE_INFINITY;
+    private double resolution = Double.POSITIVE_INFINITY;
+    private double path;
+
+    // the standstill that goes on
+    private double value;
+    private long length;
+    private long firstRow;
+    private long lastRow;
+
+    /**
+     * A long standstill.
+     *
+     * @param isFirst whether the run begins with it
+     * @param isGentle whether the channel comes and goes from one side, and without a jump
+     */
+    private record Candidate(Standstill standstill, boolean isFirst, boolean isSudden, boolean isGentle) {
+        long readings() {
+            return standstill.readings();
+        }
+
+        double value() {
+            return standstill.value();
+        }
+    }
+
+    /**
+     * What a run shows of a channel.
+     *
+     * @param frozen in the order of the rows
+     * @param usual for later runs. Frozen stretches have no part in it, so a sensor that stays broken is found again
+     */
+    public record Finding(List<Standstill> frozen, UsualStandstill usual) {}
+
+    /** Takes the next reading, which must be finite. */
+    public void add(long row, double reading) {
+        if (length > 0 && reading != value) {
+            double step = Math.abs(reading - value);
+            resolution = Math.min(resolution, step);
+            path += step;
+            end(row);
+        }
+        if (length == 0) {
+            value = reading + 0.0; // -0 becomes 0
+            firstRow = row;
+        }
+        length++;
+        lastRow = row;
+    }
+
+    /** Ends a file of a zip. The next one may be about the same times. */
+    public void endFile() {
+        if (length > 0) {
+            end(lastRow);
+        }
+    }
+
+    private void end(long toRow) {
+        ring[(int) (ended++ % RING)] = new Standstill(value, length, firstRow, toRow);
+        readings += length;
+        least = Math.min(least, value);
+        most = Math.max(most, value);
+        length = 0;
+        if (ended > Side.MAX_CHANGES) {
+            examine(ended - 1 - Side.MAX_CHANGES);
+        }
+    }
+
+    private void examine(long number) {
+        Standstill standstill = ring[(int) (number % RING)];
+        if (standstill.readings() < MIN_READINGS) {
+            longestOrdinary = Math.max(longestOrdinary, standstill.readings());
+            return;
+        }
+        Side before = new Side(standstill, next(number, -1, number));
+        Side after = new Side(standstill, next(number, 1, ended - 1 - number));
+        boolean isSudden = isSudden(before, after);
+        // A sensor may freeze again before it has shown that it works.
+        boolean repeats = !before.moves() && number - lastSudden <= Side.MAX_CHANGES;
+        lastSudden = isSudden ? number : lastSudden;
+        boolean isGentle = !(before.jumps() || before.crosses() || after.jumps() || after.crosses());
+        candidates.add(new Candidate(standstill, number == 0, isSudden || repeats, isGentle));
+        if (candidates.size() > MAX_JUDGED) {
+            longestOrdinary = Math.max(longestOrdinary, candidates.remove().readings());
+        }
+    }
+
+    /** A frozen sensor that works again jumps to the true value. */
+    private static boolean isSudden(Side before, Side after) {
+        if (before.moves()) {
+            return before.isNoisy() || before.isAtFullSpeed() || (after.moves() && after.jumps());
+        }
+        return after.moves() && after.isNoisy();
+    }
+
+    private List<Standstill> next(long number, int direction, long available) {
+        List<Standstill> found = new ArrayList<>();
+        for (long distance = 1; distance <= Math.min(available, Side.MAX_CHANGES); distance++) {
+            found.add(ring[(int) ((number + direction * distance) % RING)]);
+        }
+        return found;
+    }
+
+    /**
+     * Ends the run. Call it once.
+     *
+     * @param seconds how long the run lasts; more than 0
+     */
+    public Finding finish(double seconds, UsualStandstill earlier) {
+        endFile();
+        for (long number = Math.max(0, ended - Side.MAX_CHANGES); number < ended; number++) {
+            examine(number);
+        }
+        double interval = seconds / Math.max(1, readings);
+        Set<Double> rests = restValues();
+        boolean hasStopped = ended <= Side.MIN_CHANGES && earlier.seconds().isPresent();
+        List<Standstill> suspects = new ArrayList<>();
+        for (Candidate candidate : candidates) {
+            if (rests.contains(candidate.value()) || earlier.restValues().contains(candidate.value())) {
+                rests.add(candidate.value());
+            } else if (candidate.isSudden() || hasStopped) {
+                suspects.add(candidate.standstill());
+            } else {
+                longestOrdinary = Math.max(longestOrdinary, candidate.readings());
+            }
+        }
+        // Where only earlier runs speak against a channel, they must do so more clearly.
+        double usual = Math.max(
+                (double) longestOrdinary, earlier.seconds().orElse(0.0) / interval * (hasStopped ? MUCH_LONGER : 1));
+        suspects.removeIf(suspect -> suspect.readings() <= MUCH_LONGER * usual);
+        suspects.sort(Comparator.comparingLong(Standstill::fromRow));
+        boolean isSensor = ended > Side.MAX_CHANGES && most - least > 1.5 * resolution;
+        return new Finding(
+                suspects,
+                new UsualStandstill(
+                        Optional.of(longestOrdinary * interval).filter(any -> isSensor),
+                        rests.stream().sorted().limit(1).toList()));
+    }
+
+    /**
+     * 0 or 100 %, if the channel begins the run there or arrives gently; these or its lowest value, if it stands there more than once. A
+     * sensor that fails jumps to 0, and one that stays at its highest value may be beyond its range.
+     * A run without changes shows no rest.
+     */
+    private Set<Double> restValues() {
+        Set<Double> rests = new HashSet<>();
+        List<Double> values = candidates.stream().map(Candidate::value).toList();
+        boolean hasTravelled = (most - least) * (ended - 1) > TRAVEL_STEPS * path;
+        for (Candidate candidate : ended > 1 ? candidates : List.<Candidate>of()) {
+            double level = candidate.value();
+            boolean isRound = level == 0 || (level == FULL_PERCENT && level == most);
+            boolean isFloor = hasTravelled && level == least;
+            if ((isRound && (candidate.isFirst() || candidate.isGentle()))
+                    || ((isRound || isFloor) && Collections.frequency(values, level) > 1)) {
+                rests.add(level);
+            }
+        }
+        return rests;
+    }
+}
