@@ -1,6 +1,8 @@
 @import io.landfall.bot.page.campaign.Run
 @import io.landfall.bot.page.campaign.RunList
 @import io.landfall.bot.text.Texts
+@import io.landfall.contract.internal.comparison.AddedConditions
+@import java.util.List
 @import java.util.Set
 @param Texts texts
 @param RunList list
@@ -10,6 +12,15 @@
 @if(outdated > busy)
   <form id="again" class="message warning" data-send="/datasets/${list.contract().dataset()}/reprocess">
     ${texts.get("campaign.outdated-runs", outdated)}
+    !{AddedConditions added = AddedConditions.of(list.contract()); List<Run> wrong = list.all().stream().filter(run -> added.outdate(run.version().stored())).toList();}
+    @if(!wrong.isEmpty())
+      <p>${texts.get("campaign.added-condition")}</p>
+      <ul>@for(String formula : added.formulas())<li><code>${formula}</code></li>@endfor</ul>
+      <details open="${wrong.size() <= 10}">
+        <summary>${texts.get("campaign.added-condition-runs", wrong.size())}</summary>
+        <ul>@for(Run run : wrong)<li><a href="${run.address()}"><bdi>${run.name()}</bdi></a></li>@endfor</ul>
+      </details>
+    @endif
     <p class="actions senders"><button class="main" name="withFailed" value="true">${texts.get("campaign.again")}</button></p>
   </form>
 @endif

@@ -254,6 +254,24 @@ class CampaignTest {
     }
 
     @Test
+    void listsTheRunsInWhichAnEarlierReleaseAveragedAConditionUntilTheyAreEvaluatedAgain() throws Exception {
+        String formula = "AVERAGE([Force]; [Speed] > 5)";
+        rig.compute(formula);
+        rig.declare("Rig", "t", 6, "kN");
+        rig.evaluateAgain(low, 5);
+        rig.compute(formula, Version.Stored.FILTER);
+        rig.evaluateAgain(high, 8);
+
+        assertThat(text(RUNS))
+                .contains(
+                        "1 run was evaluated under older",
+                        "AVERAGE([Force]; [Speed] &gt; 5) 1 run has wrong values, and may have a wrong verdict low.csv Evaluate");
+
+        rig.evaluateAgain(low, 7);
+        assertThat(text(RUNS)).contains("low.csv : pass → fail").doesNotContain("older formulas", "wrong values");
+    }
+
+    @Test
     @Tag("heavy")
     void leadsFromTheListToAnOverlayARunASummaryAndANewEvaluation() throws Exception {
         rig.add(ODD_NAME, 7);

@@ -447,7 +447,8 @@ class OneTotalTest {
                         rows.rows(),
                         rejected,
                         rows.sealedAt(),
-                        unusual),
+                        unusual,
+                        rows.filtered()),
                 version.facts());
     }
 

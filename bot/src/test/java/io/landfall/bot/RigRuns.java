@@ -70,6 +70,8 @@ final class RigRuns {
     private int limit;
     private double seconds = 59.9;
     private String contract = "";
+    private String computed = "";
+    private List<String> steps = List.of();
 
     RigRuns(NameNodeStub hdfs, LoneBot lone) throws IOException {
         this.hdfs = hdfs;
@@ -90,7 +92,7 @@ final class RigRuns {
 
     /** Puts a contract in force, with a limit and a unit of the force. */
     void declare(String title, String time, int atMost, String unit, NamedFigure... figures) throws IOException {
-        String yaml = CONTRACT.formatted(title, time, atMost, unit);
+        String yaml = CONTRACT.formatted(title, time, atMost, unit).replace("{name: oil,", computed + "{name: oil,");
         if (figures.length > 0) {
             yaml = yaml.replace(
                     "{property: landfall.limits",
@@ -125,6 +127,13 @@ final class RigRuns {
                         Decision.Status.ACCEPTED));
     }
 
+    /** Gives the next contracts a computed column, and the entries of the next runs some steps. */
+    void compute(String formula, String... done) {
+        computed = "{name: net, logicalType: number, customProperties: [{property: landfall.formula, value: '" + formula
+                + "'}]}, ";
+        steps = List.of(done);
+    }
+
     /** What the history says of the next runs. */
     void last(double duration) {
         seconds = duration;
@@ -156,6 +165,7 @@ final class RigRuns {
         lone.clock.pass(Duration.ofMinutes(1));
         return TestHistory.entry(file, "", 600, lone.clock.instant())
                 .contract("1.0.0", contract)
+                .steps(steps)
                 .companions(List.of(), Map.of("plan.specimen", "<S-" + peak + ">", "plan.stand", "B"))
                 .codedNotes(List.of(verdict.note()))
                 .build();

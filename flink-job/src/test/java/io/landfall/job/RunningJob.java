@@ -72,7 +72,7 @@ public final class RunningJob implements AutoCloseable {
 
     /** Starts without Flink and HDFS, with {@code inbox/} in a folder. */
     static RunningJob direct(Path folder, Path datasets, Duration settle, long rangeBytes) throws Exception {
-        String root = Hdfs.scratchRoot(Files.createDirectory(folder.resolve("store")));
+        String root = Hdfs.scratchRoot(Files.createDirectories(folder.resolve("store")));
         return new RunningJob(settings(root, folder, settle, rangeBytes), datasets, null);
     }
 

@@ -107,7 +107,8 @@ public final class KnownContent {
                         own.rows(),
                         own.rejected(),
                         own.sealedAt(),
-                        own.unusual()),
+                        own.unusual(),
+                        own.filtered()),
                 version.facts());
     }
 

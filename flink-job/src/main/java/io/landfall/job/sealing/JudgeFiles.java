@@ -3,6 +3,8 @@ package io.landfall.job.sealing;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.comparison.AddedConditions;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -63,9 +65,7 @@ final class JudgeFiles {
      */
     List<LedgerEntry.Builder> entries(Manifest manifest, Map<String, FileResult> results) throws IOException {
         DatasetContract contract = contract(manifest);
-        List<String> steps = Stream.concat(
-                        contract.preprocess().stream().map(JudgeFiles::name), contract.sql().map(any -> "sql").stream())
-                .toList();
+        List<String> steps = steps(contract);
         Footers footers = new Footers(hdfs);
         footers.readAhead(results.values().stream()
                 .flatMap(result -> result.ranges().stream())
@@ -89,6 +89,16 @@ final class JudgeFiles {
         }
         compare(manifest, results, entries, footers);
         return entries;
+    }
+
+    private static List<String> steps(DatasetContract contract) {
+        List<String> steps = new ArrayList<>();
+        contract.preprocess().forEach(step -> steps.add(name(step)));
+        contract.sql().ifPresent(any -> steps.add("sql"));
+        if (!AddedConditions.of(contract).formulas().isEmpty()) {
+            steps.add(Version.Stored.FILTER);
+        }
+        return steps;
     }
 
     /** Notes what is unusual about the files that have passed everything else. Entries are in the manifest's order. */

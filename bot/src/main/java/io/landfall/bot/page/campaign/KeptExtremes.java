@@ -92,8 +92,11 @@ final class KeptExtremes {
                                 .read(figures, List.of())
                                 .total());
             }
-            Predicate<String> isOutdated = channel ->
-                    run.isOutdated() && contracts.differs(run.version().stored().contract(), today, channel);
+            Predicate<String> isOutdated = channel -> run.isOutdated()
+                    && (contracts.differs(run.version().stored().contract(), today, channel)
+                            || contracts
+                                    .addedConditions(today)
+                                    .outdate(run.version().stored(), channel));
             List<Extremes> cells = calculated(figures, keptFigures.getOrDefault(ofFigures, List.of()), isOutdated);
             channels.forEach(channel -> cells.add(
                     isOutdated.test(channel)

@@ -96,14 +96,15 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
 
     /** The first of its formulas in which a comma has two meanings. */
     Optional<String> ambiguous() {
-        return Stream.of(
-                        all("formula").stream(),
-                        all("when").stream(),
-                        boundFormula("atLeast").stream(),
-                        boundFormula("atMost").stream())
+        return Stream.of(formulas().stream(), boundFormula("atLeast").stream(), boundFormula("atMost").stream())
                 .flatMap(Function.identity())
                 .filter(formula -> TwoReadings.of(formula).isPresent())
                 .findFirst();
+    }
+
+    /** Its formula, or the conditions of its phases. */
+    List<String> formulas() {
+        return Stream.concat(all("formula").stream(), all("when").stream()).toList();
     }
 
     InvalidEditException refusal(String reason, Object... values) {

@@ -48,10 +48,10 @@ public final class ShownPreview {
         }
         shown.put(
                 "summary",
-                result().map(this::summary)
-                        .orElseGet(() -> texts.get(preview.mistake()
-                                .map(mistake -> mistake.formula().isEmpty() ? "formulas.failed" : "formulas.mistaken")
-                                .orElse("formulas.no-file"))));
+                preview.mistake()
+                        .map(mistake ->
+                                texts.get(mistake.formula().isEmpty() ? "formulas.failed" : "formulas.mistaken"))
+                        .orElseGet(this::summaryWithHints));
         preview.mistake()
                 .ifPresent(mistake -> shown.put(
                         "mistake",
@@ -127,6 +127,15 @@ public final class ShownPreview {
 
     private String cell(String value) {
         return value.matches("true|false") ? texts.get("formulas." + value) : texts.rounded(value, false);
+    }
+
+    private String summaryWithHints() {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(result().map(this::summary).orElseGet(() -> texts.get("formulas.no-file")));
+        if (form.kind() != ItemKind.LIMIT) { // the formula of a limit is a figure
+            sentences.addAll(new FigureHints(contract, texts).on(form.formulas()));
+        }
+        return String.join(" ", sentences);
     }
 
     private String summary(FormulaPreview.Result result) {

@@ -104,7 +104,7 @@ final class SeriesResult {
                 ref.fileId(),
                 name,
                 Instant.ofEpochSecond(turn),
-                new Version.Stored(ref, "", content, "", "", "", file.size(), 0, Instant.EPOCH, false),
+                new Version.Stored(ref, "", content, "", "", "", file.size(), 0, Instant.EPOCH, false, false),
                 new Version.Facts(
                         candidate.senders().of(file), span, day.map(LocalDate::atStartOfDay), Optional.empty()),
                 Decision.first(ref.key()));

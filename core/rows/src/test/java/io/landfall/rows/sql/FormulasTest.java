@@ -195,6 +195,126 @@ class FormulasTest {
     }
 
     @Test
+    void takesOnlyTheRowsThatMeetTheConditionsOfAnAggregate() {
+        add("fast", "boolean", Attribute.FORMULA, "[v] > 20");
+
+        checkWholeFile("""
+                СРЗНАЧ([v]; [t] > 0,5) → 36
+                SUM([v], [t] >= 1, [t] < 4) → 72
+                SUM([v], [fast]) → 135
+                SUM([v], contains([car], "a")) → 27
+                SUM([v], IF([t] > 1, TRUE, [v] = 9)) → 117
+                SUM([v], [slow] > 15) → 99
+                SUM([v], [t] > 9) → _
+                MAX([v], [t] < 3) - MIN([v], [fast]) → 9
+                MAX([day], NOT [fast]) → 2026-02-01
+                MEDIAN([v], [t] > 0) → 31.5
+                STDEV([t], [t] > 0) ^ 2 → 2
+                RMS([t] + 2, [t] > 0, [t] < 4, [v] > 9) ^ 2 → 12.5
+                PERCENTILE([v], 0.1) → 3.6
+                ПРОЦЕНТИЛЬ([v]; 75%; [fast]) → 54
+                COUNT([slow], [fast]) → 2
+                COUNT([slow] > 15, [t] < 4) → 1
+                COUNT() → 5
+                DURATION([fast]) → 3
+                DURATION([v] <> 36) → 1
+                DURATION([v] > 99) → 0
+                FIRST([t], [v] = MAX([v], [t] < 4)) → 2
+                FIRST([slow], [v] = MAX([v], [t] < 4)) → 20
+                FIRST(SECONDS(), [v] > AVERAGE([v])) → 2
+                SUM([v], [t] < 4, [v] < MAX([v])) → 72
+                """);
+        check("""
+                LAST([v], [t] <> 2) → 0 9 27 27 72
+                INTEGRAL([v], [t] > 0) → 0 0 0 27 135
+                INTEGRAL([v], [t] <> 2) → 0 9 9 9 9
+                INTEGRAL([slow], [t] > 0) → 0 _ 0 _ 105
+                PERCENTILE([v], 95) → 95 formula.needs-share
+                MEDIAN([v], [t]) → [t] formula.needs-condition
+                """);
+        assertThat(remarks).isEmpty();
+    }
+
+    @Test
+    void keepsTheValuesOfReleasedFormulasWithSeveralArguments() {
+        add("fast", "boolean", Attribute.FORMULA, "[v] > 20");
+
+        check("""
+                SUM([v]; [t]) → 0 10 28 38 76
+                MAX([v] - 10; 0) → 0 0 17 26 62
+                SUM([v] > 5) → 4 4 4 4 4
+                SUM([v] > 5; [t] > 1) → 0 1 1 2 2
+                AVERAGE([fast]; [t] > 1) → 0 0 0.5 1 1
+                MAX([fast]; [t] = 0) → true false true true true
+                COUNT([slow] > 15) → 3 3 3 3 3
+                SUM([v]; "") → 0 9 27 36 72
+                MAX([car]; "Z") → Z bus Z Z Z
+                MIN([day]; "01.02.2026") → 2026-01-31 2026-02-01 2026-02-01 2026-02-01 2026-02-01
+                """);
+        assertThat(remarks).isEmpty();
+    }
+
+    @Test
+    void refusesAConditionAmongSeveralValuesButComputesASavedOneWithARemark() throws SQLException {
+        check("SUM([v]; [t]; [t] > 1) → SUM formula.adds-condition");
+
+        assertThat(values(Optional.empty())).isEqualTo("0 10 28 39 77");
+        assertThat(remarks).singleElement().asString().contains("SUM takes a condition among its values");
+    }
+
+    @Test
+    void takesATextForAPhaseThatAlsoHoldsForInnerAggregates() {
+        addPhases("[v] < 30");
+
+        checkWholeFile("""
+                AVERAGE([v]; "Taxi") → 12
+                MAX([v]; "taxi") → 27
+                MAX([day]; "taxi") → 2026-02-02
+                SUM([v]; "run"; [t] < 4) → 36
+                DURATION("run") → 2
+                COUNT("taxi"; [t] > 0) → 2
+                FIRST([t]; "taxi"; [v] = MAX([v])) → 1
+                SUM([v]; "taxi"; [v] < MIN([v]; "run")) → 36
+                """);
+        check("""
+                AVERAGE([v]; "taxy") → "taxy" formula.unknown-phase
+                AVERAGE([v]; "taxi"; "run") → "run" formula.two-phases
+                """);
+        add("x", "string", Attribute.FORMULA, "[t] - MIN([t]; \"run\")");
+        assertThat(editor.contract().evaluation().withInputs("x")).containsExactly("x", "t", "mode", "v");
+        add("x", "string", Attribute.FORMULA, "IF([t] > 0; \"run\"; \"taxi\")");
+        assertThat(editor.contract().evaluation().withInputs("x")).containsExactly("x", "t");
+    }
+
+    @Test
+    void takesAnAggregateInTheConditionOfAPhaseButNoPhaseThere() {
+        addPhases("[v] <= AVERAGE([v]; [t] < 2)");
+        check("[mode] → taxi taxi run run run");
+
+        addPhases("[v] <= AVERAGE([v]; \"run\")");
+        check("[mode] → \"run\" formula.phase-cycle");
+    }
+
+    @Test
+    void takesATextForAPhaseThatTheFileNames() {
+        editor = new ContractEditor(CONTRACT.formatted("runs")
+                .replace("time: t", "time: t, phase: car")
+                .getBytes(StandardCharsets.UTF_8));
+
+        checkWholeFile("SUM([v]; \"cab\") → 27");
+    }
+
+    private void addPhases(String taxi) {
+        List<Map<String, String>> list = List.of(Map.of("name", "taxi", "when", taxi), Map.of("name", "run"));
+        add("mode", "string", Attribute.PHASES, Map.of("list", list));
+    }
+
+    /** For formulas that have the same value in all rows. */
+    private void checkWholeFile(String cases) {
+        check(cases.replaceAll("(?m)→ (.*)$", "→ $1 $1 $1 $1 $1"));
+    }
+
+    @Test
     void carriesNoLastReadingBackInTime() throws SQLException {
         engine.execute("UPDATE typed SET t = 0 WHERE _row = 4");
 

@@ -1,6 +1,7 @@
 package io.landfall.totals.remark;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.comparison.AddedConditions;
 import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.Days;
@@ -151,7 +152,25 @@ public record TotalRemarks(
                         Message.of("totals.other-contract")
                                 .with("columns", titles)
                                 .with("files", names)
-                                .with("dataset", today.dataset())));
+                                .with("dataset", today.dataset())))
+                .or(() -> addedConditions(days, columns));
+    }
+
+    private Optional<Remark> addedConditions(Days days, Collection<String> columns) {
+        DatasetContract today = rules.contract();
+        AddedConditions added = contracts.addedConditions(today);
+        Stream<String> older = files.counting().stream()
+                .filter(version -> added.outdate(version.stored()))
+                .filter(version -> version.stored().rows() > 0 && rules.touches(version, days))
+                .map(Version::name);
+        return names(columns.stream().filter(added.columns()::contains).map(today::titleOf))
+                .flatMap(titles -> names(older)
+                        .map(names -> new Remark(
+                                Remark.Kind.OTHER_CONTRACT,
+                                Message.of("totals.added-condition")
+                                        .with("columns", titles)
+                                        .with("files", names)
+                                        .with("dataset", today.dataset()))));
     }
 
     /** The remark on values of some columns that come from a dataset which has changed since. It names no other dataset. */

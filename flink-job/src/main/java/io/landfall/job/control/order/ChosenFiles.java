@@ -2,6 +2,7 @@ package io.landfall.job.control.order;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.comparison.AddedConditions;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
@@ -131,7 +132,10 @@ public record ChosenFiles(
         DatasetContract inForce = contracts.of(dataset).orElseThrow();
         String now = inForce.sha256();
         List<KnownFile> all = files.all(dataset, fileId);
-        Predicate<Version> hasOldLookups = older ? files.withChangedLookups(inForce, all) : any -> false;
+        AddedConditions added = AddedConditions.of(inForce);
+        Predicate<Version> hasOldValues = older
+                ? files.withChangedLookups(inForce, all).or(version -> added.outdate(version.stored()))
+                : any -> false;
         Predicate<Version> isListed = isByAudit() ? files.listedIn(dataset, listed) : any -> true;
         List<Chosen> found = new ArrayList<>();
         for (KnownFile file : all) {
@@ -140,7 +144,7 @@ public record ChosenFiles(
                             .filter(isListed)
                             .filter(version ->
                                     fits(version.modified(), version.stored().contract(), now)
-                                            || (hasOldLookups.test(version) && isWithinDays(version.modified())))
+                                            || (hasOldValues.test(version) && isWithinDays(version.modified())))
                             .toList();
             if (!versions.isEmpty() || (!isByAudit() && isChosenWithoutRows(files, file, now))) {
                 found.add(new Chosen(file, versions));

@@ -32,6 +32,7 @@ public final class OlderContracts {
     private final Map<String, Optional<DatasetContract>> known = new ConcurrentHashMap<>();
     private final Set<String> unsupported = ConcurrentHashMap.newKeySet();
     private final Map<List<String>, Boolean> areAlike = new ConcurrentHashMap<>();
+    private final Map<String, AddedConditions> added = new ConcurrentHashMap<>();
     private final ChangedLookups lookups = new ChangedLookups();
 
     /** Reads those of some versions, each only once. One that is not stored can't be compared. */
@@ -64,10 +65,16 @@ public final class OlderContracts {
     public boolean isOutdated(Version.Stored rows, DatasetContract today) {
         return unsupported.contains(rows.contract())
                 || lookups.outdate(rows, today)
+                || addedConditions(today).outdate(rows)
                 || find(rows.contract())
                         .filter(older -> !areAlike.computeIfAbsent(
                                 List.of(rows.contract(), today.sha256()), any -> SameEvaluation.of(older, today)))
                         .isPresent();
+    }
+
+    /** Those of a contract, found only once. */
+    public AddedConditions addedConditions(DatasetContract today) {
+        return added.computeIfAbsent(today.sha256(), any -> AddedConditions.of(today));
     }
 
     /** Whether one of some datasets has changed since rows looked values up in it. */

@@ -21,13 +21,13 @@ final class DecimalCommas {
 
     /** The least and most values of the functions in which a fraction can stand. */
     private static final Map<String, Count> COUNTS = Map.of(
-            OF_ONE_NUMBER + "|INT|MEDIAN|STDEV|COUNT|ISBLANK|ISERROR",
+            OF_ONE_NUMBER + "|INT|MEDIAN|STDEV|RMS|COUNT|ISBLANK|ISERROR",
             new Count(1, 1),
             ROUNDING + "|LOG",
             new Count(1, 2),
             "MIN|MAX|SUM|AVERAGE|AND|OR|CONCAT",
             new Count(1, Integer.MAX_VALUE),
-            "MOD|POWER",
+            "MOD|POWER|PERCENTILE",
             new Count(2, 2),
             "IF",
             new Count(2, 3),

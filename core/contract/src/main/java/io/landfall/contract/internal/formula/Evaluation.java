@@ -103,11 +103,28 @@ public record Evaluation(
                 .toList();
     }
 
-    /** The columns that one of its formulas names, in their order. */
+    /** The columns that one of its formulas names, in their order, and then those of the phases that it names. */
     public List<String> columnsIn(String formula) {
-        return FormulaText.names(formula).stream()
-                .flatMap(name -> Stream.ofNullable(names.get(name)))
+        return Stream.concat(
+                        FormulaText.names(formula).stream().flatMap(name -> Stream.ofNullable(names.get(name))),
+                        phases.isEmpty() ? Stream.empty() : phaseColumnsIn(formula))
                 .distinct()
+                .toList();
+    }
+
+    private Stream<String> phaseColumnsIn(String formula) {
+        return Conditions.calls(formula)
+                .filter(call -> call.text().matches(Conditions.AGGREGATES))
+                .flatMap(call -> call.parts().stream().skip(Conditions.firstOf(call)))
+                .filter(part -> part.kind() == FormulaText.Kind.TEXT)
+                .flatMap(text -> columnsWithPhase(text.text()).stream());
+    }
+
+    /** The computed columns that have a phase of this name, in any case. */
+    public List<String> columnsWithPhase(String name) {
+        return phases.stream()
+                .filter(each -> each.list().stream().map(Phases.Phase::name).anyMatch(name.strip()::equalsIgnoreCase))
+                .map(Phases::column)
                 .toList();
     }
 
@@ -149,7 +166,7 @@ public record Evaluation(
                         || textsOf(input).stream()
                                 .flatMap(text -> FormulaText.tokens(text).stream())
                                 .anyMatch(token -> token.kind() == FormulaText.Kind.WORD
-                                        && token.text().matches("(?i)SECONDS|SMOOTH|DERIVATIVE|INTEGRAL")));
+                                        && token.text().matches("(?i)SECONDS|SMOOTH|DERIVATIVE|INTEGRAL|DURATION")));
     }
 
     private void collect(String column, Set<String> found) {

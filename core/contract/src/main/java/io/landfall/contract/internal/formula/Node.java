@@ -3,7 +3,11 @@ package io.landfall.contract.internal.formula;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.FormulaText.Token;
 import io.landfall.contract.message.Message;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A part of a parsed formula. A word is a call of a function, and a sign an operator; a dataset has its column as its only part.
@@ -24,6 +28,16 @@ public record Node(Token token, List<Node> parts) {
 
     public Node part(int index) {
         return parts.get(index);
+    }
+
+    /** It and all that it contains. The value before {@code IN} is a part of each comparison, but comes once. */
+    public List<Node> all() {
+        List<Node> all = new ArrayList<>(List.of(this));
+        Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (int at = 0; at < all.size(); at++) {
+            all.get(at).parts.stream().filter(seen::add).forEach(all::add);
+        }
+        return all;
     }
 
     /** Refuses a call with too few or too many values. */

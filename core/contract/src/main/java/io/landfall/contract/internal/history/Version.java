@@ -40,6 +40,7 @@ public record Version(
      * @param contract SHA-256 of the contract that made the rows
      * @param corrections SHA-256 of the corrections; empty if there are none
      * @param unusual whether the entry says that the file looks unusual
+     * @param filtered whether the entry has the step {@link #FILTER}
      */
     public record Stored(
             FileRef file,
@@ -51,7 +52,11 @@ public record Version(
             long rows,
             long rejected,
             Instant sealedAt,
-            boolean unusual) {
+            boolean unusual,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered) {
+        /** The step of a file whose formulas have conditions in a sum or a mean. Releases up to 1.3 did not apply them. */
+        public static final String FILTER = "conditions";
+
         /** Thousands of versions share these texts, and each process holds all versions. */
         public Stored {
             unit = unit.intern();
@@ -75,7 +80,8 @@ public record Version(
                     entry.rows().stored(),
                     entry.rows().quarantined(),
                     entry.sealedAt(),
-                    !Unusual.of(entry).isEmpty());
+                    !Unusual.of(entry).isEmpty(),
+                    entry.steps().contains(FILTER));
         }
     }
 

@@ -14,6 +14,7 @@ import io.landfall.rows.sql.recording.SpikeSql;
 import io.landfall.rows.sql.recording.Terms;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class Columns {
     private final Map<String, Term> done = new LinkedHashMap<>();
     private final List<String> open = new ArrayList<>();
     private final Map<String, Function<String, Message>> doubts = new LinkedHashMap<>();
+    private final IdentityHashMap<Node, Term> types = new IdentityHashMap<>();
 
     /** Columns that {@code derived} does not name are read as they are. */
     Columns(Formulas file, Stages stages, Evaluation derived) {
@@ -85,6 +87,16 @@ final class Columns {
         return stages.add(new Term(reading, term.type()), column);
     }
 
+    /** The type of a part. It is kept, since finding it anew would double the work at each level of a formula. */
+    Term typeOf(Node part, Translation values) {
+        Term known = types.get(part);
+        if (known == null) {
+            known = values.withoutHolding().any(part);
+            types.put(part, known);
+        }
+        return known;
+    }
+
     private Term read(String column) {
         if (!stages.has(column)) {
             throw new FormulaException(Message.of("formula.not-available")
@@ -96,7 +108,7 @@ final class Columns {
     private Term computed(String column, String formula) {
         try {
             Node whole = Parser.parse(formula);
-            Translation translation = new Translation(this, column, false, false);
+            Translation translation = new Translation(this, column, false, false, Map.of());
             Term wanted = file.isPreviewOf(column)
                     ? file.infer(whole, translation.zone(whole).local(translation.any(whole)))
                     : new Term(
@@ -132,7 +144,8 @@ final class Columns {
     /** A formula that is true or false. With {@code holds}, each channel keeps its last reading until the next one. */
     Term condition(String subject, String formula, boolean holds) {
         try {
-            return stages.add(new Translation(this, subject, holds, false).condition(Parser.parse(formula)), subject);
+            return stages.add(
+                    new Translation(this, subject, holds, false, Map.of()).condition(Parser.parse(formula)), subject);
         } catch (FormulaException e) {
             throw e.in(subject, formula);
         }

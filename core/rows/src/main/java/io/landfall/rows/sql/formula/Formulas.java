@@ -198,12 +198,24 @@ public final class Formulas {
         remark(Message.of("formula.no-value").with("problem", problem));
     }
 
+    /** A mistake while the formula is being written. A saved formula keeps its value, and the file gets a remark. */
+    void doubt(String subject, Message problem) {
+        if (isPreviewOf(subject)) {
+            throw new FormulaException(problem);
+        }
+        remark(problem);
+    }
+
     void remark(Message remark) {
         remarks.add(remark);
     }
 
     boolean isPreviewOf(String subject) {
         return preview.filter(subject::equals).isPresent();
+    }
+
+    Evaluation evaluation() {
+        return evaluation;
     }
 
     Database database() {

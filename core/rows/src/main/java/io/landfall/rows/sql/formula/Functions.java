@@ -1,5 +1,6 @@
 package io.landfall.rows.sql.formula;
 
+import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.words.FunctionNames;
@@ -60,18 +61,11 @@ record Functions(Translation values, Node call) {
             case "POWER" -> math("pow(%s, %s)", "nn");
             case "ATAN2" -> math("atan2(%2$s, %1$s)", "nn");
             case "LOG" -> call.parts().size() < 2 ? math("log10(%s)", "n") : math("log(%2$s, %1$s)", "nn");
-            case "MIN", "MAX", "SUM", "AVERAGE" ->
-                call.parts().size() < 2 ? new OverRows(values, call).translate() : ofRow();
-            case "MEDIAN",
-                    "STDEV",
-                    "COUNT",
-                    "FIRST",
-                    "LAST",
-                    "PREVIOUS",
-                    "SECONDS",
-                    "SMOOTH",
-                    "DERIVATIVE",
-                    "INTEGRAL" -> new OverRows(values, call).translate();
+            case "MIN", "MAX", "SUM", "AVERAGE" -> isOverRows() ? new OfFile(values, call).translate() : ofRow();
+            case "MEDIAN", "STDEV", "PERCENTILE", "RMS", "COUNT", "FIRST", "DURATION" ->
+                new OfFile(values, call).translate();
+            case "LAST", "PREVIOUS", "SECONDS", "SMOOTH", "DERIVATIVE", "INTEGRAL" ->
+                new OverRows(values, call).translate();
             case "ROW" -> pattern("_row", "", Term.INTEGER);
             case "IN", "LOOKUP" -> new Lookup(values, call).translate();
             default -> ofTextsOrDates();
@@ -185,12 +179,37 @@ record Functions(Translation values, Node call) {
         return terms.get(0).isEmpty() ? Term.EMPTY : new Term(sql, terms.get(0).type());
     }
 
+    /** Whether it has one value, and then only conditions and phases. */
+    private boolean isOverRows() {
+        Conditions conditions = values.columns().file().scope().conditions();
+        List<Node> further = call.parts().stream().skip(1).toList();
+        return further.isEmpty()
+                || conditions.filter(call)
+                || (further.stream().anyMatch(this::namesPhase)
+                        && further.stream().allMatch(part -> namesPhase(part) || conditions.includes(part)));
+    }
+
+    /** Beside a text or a date, a text is a value: {@code MAX([day]; "2026-01-31")}. */
+    private boolean namesPhase(Node part) {
+        if (part.kind() != Kind.TEXT || part.text().isEmpty()) {
+            return false;
+        }
+        if (!call.text().matches("MIN|MAX")) {
+            return true;
+        }
+        if (values.isParameter(call.part(0))) {
+            return false;
+        }
+        Term first = values.columns().typeOf(call.part(0), values);
+        return first.isTime() ? !part.text().strip().matches("\\d\\d.*") : first.isNumber() || first.is(Term.BOOLEAN);
+    }
+
     /** Empty cells are left out. */
     private Term ofRow() {
         if (call.text().equals("MIN") || call.text().equals("MAX")) {
             return among(call.text().equals("MIN") ? "least" : "greatest");
         }
-        List<Term> numbers = call.parts().stream().map(values::number).toList();
+        List<Term> numbers = summands();
         Term sum = numbers.stream()
                 .map(number ->
                         new Term("coalesce(" + number.sql() + ", CAST(0 AS " + number.type() + "))", number.type()))
@@ -202,6 +221,20 @@ record Functions(Translation values, Node call) {
         return call.text().equals("SUM")
                 ? new Term("(CASE WHEN " + count + " > 0 THEN " + sum.sql() + " END)", sum.type(), sum.size())
                 : Numbers.calculate(sum, "/", new Term(count, Term.INTEGER));
+    }
+
+    /** A condition among numbers counts as 1 or 0, although it was most likely meant to choose rows. */
+    private List<Term> summands() {
+        List<Term> terms = call.parts().stream()
+                .map(part -> values.like(part, Translation.NUMBER))
+                .toList();
+        if (!terms.get(0).is(Term.BOOLEAN) && terms.stream().anyMatch(term -> term.is(Term.BOOLEAN))) {
+            Message doubt = Message.of("formula.adds-condition").with("function", call.text());
+            values.columns().file().doubt(values.subject(), doubt);
+        }
+        return IntStream.range(0, terms.size())
+                .mapToObj(at -> Translation.number(call.part(at), terms.get(at)))
+                .toList();
     }
 
     private Term round(String pattern) {
@@ -221,7 +254,7 @@ record Functions(Translation values, Node call) {
                         .matches("ROUND(UP|DOWN)?|INT|CEILING|ROW|LEN|COUNT|YEAR|MONTH|DAY|HOUR|MINUTE|WEEKDAY")) {
             return Optional.empty();
         }
-        return node.parts().size() < 2
+        return node.parts().size() < 2 || node.text().equals("COUNT")
                 ? Optional.of(0)
                 : Optional.of(node.part(1))
                         .filter(part ->

@@ -4,8 +4,10 @@ import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.recording.Terms;
+import java.util.Map;
+import java.util.Optional;
 
-/** Translates the functions that read other rows of the file. They skip empty cells, so a slow channel keeps its own rate. */
+/** Translates the functions that give each row a value from the rows around or before it. They skip empty cells, so a slow channel keeps its own rate. */
 record OverRows(Translation values, Node call) {
     private static final String SLOPE = "(lead(_v, 1, _v) OVER w - lag(_v, 1, _v) OVER w)"
             + " / nullif(lead(_t, 1, _t) OVER w - lag(_t, 1, _t) OVER w, 0)";
@@ -17,30 +19,21 @@ record OverRows(Translation values, Node call) {
             return values.columns().seconds();
         }
         int count = call.text().equals("SMOOTH") ? 2 : 1;
-        call.require(count, count);
-        Translation plain = values.withoutHolding();
-        Term value = call.text().matches("MIN|MAX|COUNT|FIRST|LAST|PREVIOUS")
-                ? plain.any(call.part(0))
-                : plain.number(call.part(0));
+        call.require(count, call.text().matches("LAST|INTEGRAL") ? Integer.MAX_VALUE : count);
+        Translation plain = values.within(Map.of());
+        Term value = call.text().matches("LAST|PREVIOUS") ? plain.any(call.part(0)) : plain.number(call.part(0));
+        Optional<Term> filter =
+                new RowFilter(plain, call.parts().subList(count, call.parts().size())).translate();
         return switch (call.text()) {
-            case "LAST" -> values.last(value);
+            case "LAST" -> values.last(filter.map(value::onlyIf).orElse(value));
             case "PREVIOUS" ->
                 values.window("lag(" + value.sql() + " IGNORE NULLS) OVER (ORDER BY _row)", value.type());
             case "SMOOTH" -> values.held(smooth(value));
-            case "DERIVATIVE" -> values.held(overTime(value, SLOPE, "_step"));
-            case "INTEGRAL" -> values.held(overTime(value, TRAPEZOID, "sum(_step) OVER (ORDER BY _t)"));
-            case "FIRST" -> ofFile("arg_min", value.sql() + ", _row", value.type());
-            case "MIN", "MAX" -> ofFile(call.text(), value.sql(), value.type());
-            case "COUNT" -> ofFile("count", value.sql(), Term.INTEGER);
-            case "SUM" -> ofFile(value.isExact() ? "sum" : "fsum", value.sql(), Term.DOUBLE);
-            case "AVERAGE" -> ofFile("favg", value.asDouble(), Term.DOUBLE);
-            case "STDEV" -> ofFile("stddev_samp", value.asDouble(), Term.DOUBLE);
-            default -> ofFile("median", value.asDouble(), Term.DOUBLE);
+            case "DERIVATIVE" -> values.held(overTime(value, value, SLOPE, "_step"));
+            default ->
+                values.held(overTime(
+                        value, filter.map(value::onlyIf).orElse(value), TRAPEZOID, "sum(_step) OVER (ORDER BY _t)"));
         };
-    }
-
-    private Term ofFile(String aggregate, String arguments, String type) {
-        return values.window("(SELECT " + aggregate + "(" + arguments + ") FROM " + Stages.ROWS + ")", type);
     }
 
     private Term smooth(Term value) {
@@ -57,18 +50,18 @@ record OverRows(Translation values, Node call) {
         return values.window(mean.formatted(value.asDouble(), seconds(), half), Term.DOUBLE);
     }
 
-    /** Readings of the same time count as one, with their mean. */
-    private Term overTime(Term value, String step, String result) {
+    /** Readings of the same time count as one, with their mean. One that is not among the chosen has the step of an empty value. */
+    private Term overTime(Term value, Term chosen, String step, String result) {
         String from = """
                 %1$s LEFT JOIN (SELECT _t, %5$s AS _result FROM (SELECT _t, %4$s AS _step
-                  FROM (SELECT %2$s AS _t, avg(%3$s) AS _v FROM %1$s WHERE %2$s IS NOT NULL AND %3$s IS NOT NULL GROUP BY 1)
-                  WINDOW w AS (ORDER BY _t))) ON %2$s = _t""".formatted(Stages.ROWS, seconds(), value.asDouble(), step, result);
+                  FROM (SELECT %2$s AS _t, avg(%6$s) AS _v FROM %1$s WHERE %2$s IS NOT NULL AND %3$s IS NOT NULL GROUP BY 1)
+                  WINDOW w AS (ORDER BY _t))) ON %2$s = _t""".formatted(Stages.ROWS, seconds(), value.asDouble(), step, result, chosen.asDouble());
         Term term = new Term("CASE WHEN " + value.sql() + " IS NOT NULL THEN _result END", Term.DOUBLE);
         return values.columns().stages().add(term, from, values.subject());
     }
 
     /** Rows are taken in the order of their times, which mixes the parts of a run whose clock starts again. */
-    private String seconds() {
+    String seconds() {
         String seconds = values.columns().seconds().sql();
         if (values.columns().file().scope().isRecording()) {
             values.columns()

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.recording.Placeholders;
@@ -13,12 +14,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What formulas and limits need to know of their contract.
  *
+ * @param flags the boolean columns
  * @param phase the column that names the phases
  * @param types those of the computed columns, in SQL
  * @param others the columns of the datasets in which formulas look values up
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  */
 public record Scope(
         FormulaNames names,
+        Set<String> flags,
         Optional<TimeBase> time,
         Optional<String> phase,
         boolean isRecording,
@@ -36,6 +40,7 @@ public record Scope(
     /** For SQL without a contract. */
     public static final Scope NONE = new Scope(
             new FormulaNames(List.of()),
+            Set.of(),
             Optional.empty(),
             Optional.empty(),
             false,
@@ -49,6 +54,7 @@ public record Scope(
         Optional<Recording> recording = Recording.of(contract);
         return new Scope(
                 contract.formulaNames(),
+                Conditions.of(contract).flags(),
                 Recording.timeOf(contract),
                 recording
                         .flatMap(Recording::phase)
@@ -64,6 +70,10 @@ public record Scope(
                         .flatMap(dataset -> Stream.ofNullable(others.get(dataset)))
                         .collect(Collectors.toMap(DatasetContract::dataset, DatasetContract::formulaNames)),
                 Zone.ofColumns(contract, others));
+    }
+
+    Conditions conditions() {
+        return new Conditions(names, flags);
     }
 
     private static String type(Column column) {

@@ -77,6 +77,11 @@ record Term(String sql, String type, String size) {
         return is(other) ? this : new Term("CAST(" + sql + " AS " + other + ")", other);
     }
 
+    /** Empty where a condition is not true. */
+    Term onlyIf(Term condition) {
+        return isEmpty() ? this : new Term("(CASE WHEN " + condition.sql() + " THEN " + sql + " END)", type);
+    }
+
     String asDouble() {
         return as(DOUBLE).sql();
     }

@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,9 +27,10 @@ import java.util.stream.Stream;
  * @param subject whose formula it is
  * @param holds whether a channel keeps its last reading until the next one
  * @param compares whether a placeholder stays a number, so that {@code IF([x] < -9000, 0, [x])} finds it
+ * @param phases by their columns, those that the aggregate names whose condition this is
  */
-record Translation(Columns columns, String subject, boolean holds, boolean compares) {
-    private static final Term NUMBER = Term.EMPTY.as(Term.DOUBLE);
+record Translation(Columns columns, String subject, boolean holds, boolean compares, Map<String, String> phases) {
+    static final Term NUMBER = Term.EMPTY.as(Term.DOUBLE);
     private static final Term TEXT = Term.EMPTY.as(Term.TEXT);
     private static final String DAY_MICROS = "864e8";
 
@@ -59,7 +61,7 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
         return number(node, like(node, NUMBER));
     }
 
-    private static Term number(Node node, Term term) {
+    static Term number(Node node, Term term) {
         if (term.isEmpty() || term.is(Term.BOOLEAN)) {
             return term.as(Term.INTEGER);
         }
@@ -111,7 +113,12 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     }
 
     Translation withoutHolding() {
-        return new Translation(columns, subject, false, false);
+        return new Translation(columns, subject, false, false, phases);
+    }
+
+    /** For the conditions of an aggregate. */
+    Translation within(Map<String, String> named) {
+        return new Translation(columns, subject, false, false, named);
     }
 
     Term held(Term term) {
@@ -120,19 +127,23 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
 
     /** A reading holds only for later times: the members of a zip may be channels, each with the whole time of the run. */
     Term last(Term term) {
-        Scope scope = columns.file().scope();
-        boolean hasTime = scope.time()
-                .filter(time -> scope.isRecording() && !columns.decides(subject, time))
-                .filter(time -> SecondsSql.columns(time).stream().allMatch(columns.stages()::has))
-                .isPresent();
         String sql = """
                 CASE WHEN %1$s IS NULL AND last_value(CASE WHEN %1$s IS NOT NULL THEN %2$s END IGNORE NULLS) OVER (ORDER BY _row) > %2$s
                   THEN NULL ELSE last_value(%1$s IGNORE NULLS) OVER (ORDER BY _row) END""";
         return window(
-                hasTime
+                hasTime()
                         ? sql.formatted(term.sql(), columns.seconds().sql())
                         : "last_value(" + term.sql() + " IGNORE NULLS) OVER (ORDER BY _row)",
                 term.type());
+    }
+
+    /** Whether the rows are those of a run whose time this formula can read. */
+    boolean hasTime() {
+        Scope scope = columns.file().scope();
+        return scope.time()
+                .filter(time -> scope.isRecording() && !columns.decides(subject, time))
+                .filter(time -> SecondsSql.columns(time).stream().allMatch(columns.stages()::has))
+                .isPresent();
     }
 
     /** Windows can't be nested, so each is a stage. */
@@ -240,7 +251,7 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     }
 
     private Term comparison(Node node) {
-        List<Term> sides = new Translation(columns, subject, holds, true).alike(node.parts());
+        List<Term> sides = new Translation(columns, subject, holds, true, phases).alike(node.parts());
         String sign = node.text();
         boolean isEquality = sign.equals("=") || sign.equals("<>");
         BigDecimal tolerance = BigDecimal.ZERO;

@@ -1,0 +1,86 @@
+package io.landfall.rows.sql.formula;
+
+import io.landfall.contract.internal.formula.Conditions;
+import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.message.Message;
+import java.util.List;
+import java.util.Optional;
+
+/** Translates the functions that have one value for the file: over all its rows, or over those that meet their conditions. */
+record OfFile(Translation values, Node call) {
+    private static final Term ALL_ROWS = Term.condition("true");
+
+    Term translate() {
+        int first = Conditions.firstOf(call);
+        call.require(first, Integer.MAX_VALUE);
+        List<Node> conditions = call.parts().subList(first, call.parts().size());
+        Optional<Term> filter = new RowFilter(values, conditions).translate();
+        Term rows = filter.orElse(ALL_ROWS);
+        if (call.text().equals("DURATION")) {
+            return duration(rows);
+        }
+        if (first == 0) {
+            return select("count(*)", rows, Term.INTEGER);
+        }
+        Translation plain = values.withoutHolding();
+        Term value = call.text().matches("MIN|MAX|COUNT|FIRST") ? plain.any(call.part(0)) : plain.number(call.part(0));
+        return switch (call.text()) {
+            case "FIRST" ->
+                filter.isPresent()
+                        ? first(value, rows)
+                        : select("arg_min(" + value.sql() + ", _row)", rows, value.type());
+            case "MIN", "MAX" -> select(call.text() + "(" + value.sql() + ")", rows, value.type());
+            case "COUNT" -> select("count(" + value.sql() + ")", rows, Term.INTEGER);
+            case "SUM" -> select((value.isExact() ? "sum(" : "fsum(") + value.sql() + ")", rows, Term.DOUBLE);
+            default -> select(statistic().replace("%s", value.asDouble()), rows, Term.DOUBLE);
+        };
+    }
+
+    private String statistic() {
+        return switch (call.text()) {
+            case "AVERAGE" -> "favg(%s)";
+            case "STDEV" -> "stddev_samp(%s)";
+            case "RMS" -> "sqrt(favg(pow(%s, 2)))";
+            case "PERCENTILE" -> "quantile_cont(%s, " + share(call.part(1)) + ")";
+            default -> "median(%s)";
+        };
+    }
+
+    private static double share(Node part) {
+        return constant(part)
+                .filter(share -> share >= 0 && share <= 1)
+                .orElseThrow(() -> part.mistake(Message.of("formula.needs-share")));
+    }
+
+    /** A number, also with a percent sign. */
+    private static Optional<Double> constant(Node part) {
+        if (part.kind() == Kind.SIGN && part.text().equals("*")) {
+            return constant(part.part(0)).flatMap(left -> constant(part.part(1)).map(right -> left * right));
+        }
+        return Optional.of(part).filter(own -> own.kind() == Kind.NUMBER).map(own -> Double.valueOf(own.text()));
+    }
+
+    private Term select(String aggregate, Term rows, String type) {
+        return values.window("(SELECT " + aggregate + " FROM " + Stages.ROWS + " WHERE " + rows.sql() + ")", type);
+    }
+
+    /** If the chosen rows have no reading of a slow channel, it gives its last one before them. */
+    private Term first(Term value, Term rows) {
+        String order = values.hasTime() ? values.columns().seconds().sql() + ", _row" : "_row";
+        String earliest = "first(%1$s ORDER BY %2$s) FILTER (%1$s IS NOT NULL)";
+        Term held = values.hasTime() ? values.last(value) : value;
+        return select(
+                "coalesce(" + earliest.formatted(value.sql(), order) + ", " + earliest.formatted(held.sql(), order)
+                        + ")",
+                rows,
+                value.type());
+    }
+
+    private Term duration(Term rows) {
+        String sql = """
+                (SELECT coalesce(fsum(_step), 0) FROM (SELECT CASE WHEN %2$s AND lag(%2$s) OVER w THEN %3$s - lag(%3$s) OVER w END AS _step
+                  FROM %1$s WHERE %3$s IS NOT NULL WINDOW w AS (ORDER BY %3$s, _row)))""";
+        return values.window(sql.formatted(Stages.ROWS, rows.sql(), new OverRows(values, call).seconds()), Term.DOUBLE);
+    }
+}
