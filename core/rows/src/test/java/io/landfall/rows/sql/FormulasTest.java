@@ -219,6 +219,10 @@ class FormulasTest {
                 DURATION([fast]) → 3
                 DURATION([v] <> 36) → 1
                 DURATION([v] > 99) → 0
+                DURATION([slow] > 15) → 3
+                FIRST([slow], [t] >= 2) → 50
+                FIRST([slow], [t] = 2) → 20
+                FIRST([slow], [v] > AVERAGE([v])) → 20
                 FIRST([t], [v] = MAX([v], [t] < 4)) → 2
                 FIRST([slow], [v] = MAX([v], [t] < 4)) → 20
                 FIRST(SECONDS(), [v] > AVERAGE([v])) → 2
@@ -228,6 +232,7 @@ class FormulasTest {
                 LAST([v], [t] <> 2) → 0 9 27 27 72
                 INTEGRAL([v], [t] > 0) → 0 0 0 27 135
                 INTEGRAL([v], [t] <> 2) → 0 9 9 9 9
+                INTEGRAL([v], [slow] > 15) → 0 0 0 31.5 139.5
                 INTEGRAL([slow], [t] > 0) → 0 _ 0 _ 105
                 PERCENTILE([v], 95) → 95 formula.needs-share
                 MEDIAN([v], [t]) → [t] formula.needs-condition

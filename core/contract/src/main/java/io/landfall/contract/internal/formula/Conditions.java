@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record Conditions(FormulaNames names, Set<String> flags) {
     /** The functions whose further arguments can choose rows. */
-    static final String AGGREGATES =
+    public static final String AGGREGATES =
             "SUM|AVERAGE|MIN|MAX|MEDIAN|STDEV|PERCENTILE|RMS|COUNT|FIRST|LAST|INTEGRAL|DURATION";
 
     /** Those of formulas, and the usual ones of the engine. */
@@ -83,7 +83,7 @@ public record Conditions(FormulaNames names, Set<String> flags) {
     public static int firstOf(Node call) {
         return switch (call.text()) {
             case "DURATION" -> 0;
-            case "PERCENTILE" -> 2;
+            case "PERCENTILE", "SMOOTH" -> 2;
             case "COUNT" -> countsRows(call) && call.parts().size() != 1 ? 0 : 1;
             default -> 1;
         };

@@ -4,7 +4,6 @@ import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.message.Message;
-import java.util.List;
 import java.util.Optional;
 
 /** Translates the functions that have one value for the file: over all its rows, or over those that meet their conditions. */
@@ -14,8 +13,7 @@ record OfFile(Translation values, Node call) {
     Term translate() {
         int first = Conditions.firstOf(call);
         call.require(first, Integer.MAX_VALUE);
-        List<Node> conditions = call.parts().subList(first, call.parts().size());
-        Optional<Term> filter = new RowFilter(values, conditions).translate();
+        Optional<Term> filter = new RowFilter(values, call).translate();
         Term rows = filter.orElse(ALL_ROWS);
         if (call.text().equals("DURATION")) {
             return duration(rows);
@@ -65,16 +63,14 @@ record OfFile(Translation values, Node call) {
         return values.window("(SELECT " + aggregate + " FROM " + Stages.ROWS + " WHERE " + rows.sql() + ")", type);
     }
 
-    /** If the chosen rows have no reading of a slow channel, it gives its last one before them. */
+    /** A slow channel gives its last reading. Unless the row is that of another aggregate, readings of the chosen rows go first. */
     private Term first(Term value, Term rows) {
         String order = values.hasTime() ? values.columns().seconds().sql() + ", _row" : "_row";
         String earliest = "first(%1$s ORDER BY %2$s) FILTER (%1$s IS NOT NULL)";
-        Term held = values.hasTime() ? values.last(value) : value;
-        return select(
-                "coalesce(" + earliest.formatted(value.sql(), order) + ", " + earliest.formatted(held.sql(), order)
-                        + ")",
-                rows,
-                value.type());
+        String held = earliest.formatted((values.hasTime() ? values.last(value) : value).sql(), order);
+        String own = earliest.formatted(value.sql(), order);
+        boolean takesHeld = new RowFilter(values, call).followsAggregate();
+        return select(takesHeld ? held : "coalesce(" + own + ", " + held + ")", rows, value.type());
     }
 
     private Term duration(Term rows) {

@@ -20,10 +20,9 @@ record OverRows(Translation values, Node call) {
         }
         int count = call.text().equals("SMOOTH") ? 2 : 1;
         call.require(count, call.text().matches("LAST|INTEGRAL") ? Integer.MAX_VALUE : count);
-        Translation plain = values.within(Map.of());
+        Translation plain = values.within(Map.of(), false);
         Term value = call.text().matches("LAST|PREVIOUS") ? plain.any(call.part(0)) : plain.number(call.part(0));
-        Optional<Term> filter =
-                new RowFilter(plain, call.parts().subList(count, call.parts().size())).translate();
+        Optional<Term> filter = new RowFilter(plain, call).translate();
         return switch (call.text()) {
             case "LAST" -> values.last(filter.map(value::onlyIf).orElse(value));
             case "PREVIOUS" ->

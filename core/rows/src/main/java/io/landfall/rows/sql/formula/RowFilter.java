@@ -1,5 +1,6 @@
 package io.landfall.rows.sql.formula;
 
+import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
@@ -14,15 +15,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Translates the conditions of an aggregate. A text names a phase, which also holds for the aggregates inside the other conditions. */
-record RowFilter(Translation values, List<Node> conditions) {
+record RowFilter(Translation values, Node call) {
     /** Whether a row meets them all; empty if all rows count. */
     Optional<Term> translate() {
         Map<String, String> phases = phases();
-        Translation inner = values.within(phases);
+        // A stretch of time must not end at each row between the readings of a slow channel.
+        boolean holds = call.text().matches("DURATION|INTEGRAL")
+                && values.columns().file().scope().isRecording();
+        Translation inner = values.within(phases, holds);
         List<String> tests = new ArrayList<>();
         phases.forEach((column, name) ->
                 tests.add("lower(" + values.columns().get(column).asText() + ") = lower(" + Terms.text(name) + ")"));
-        conditions.stream()
+        conditions().stream()
                 .filter(part -> part.kind() != Kind.TEXT)
                 .forEach(part -> tests.add(inner.condition(part).sql()));
         return tests.isEmpty()
@@ -30,10 +34,21 @@ record RowFilter(Translation values, List<Node> conditions) {
                 : Optional.of(values.window("(" + String.join(" AND ", tests) + ")", Term.BOOLEAN));
     }
 
+    /** Whether a condition compares with another aggregate, as {@code [x] = MAX([x])} does. */
+    boolean followsAggregate() {
+        return conditions().stream()
+                .flatMap(condition -> condition.all().stream())
+                .anyMatch(node -> node.kind() == Kind.WORD && node.text().matches(Conditions.AGGREGATES));
+    }
+
+    private List<Node> conditions() {
+        return call.parts().subList(Conditions.firstOf(call), call.parts().size());
+    }
+
     /** The names of phases by their columns. */
     private Map<String, String> phases() {
         Map<String, String> phases = new TreeMap<>();
-        for (Node part : conditions) {
+        for (Node part : conditions()) {
             if (part.kind() == Kind.TEXT
                     && phases.put(columnOf(part), part.text().strip()) != null) {
                 throw part.mistake(Message.of("formula.two-phases"));

@@ -117,8 +117,8 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     }
 
     /** For the conditions of an aggregate. */
-    Translation within(Map<String, String> named) {
-        return new Translation(columns, subject, false, false, named);
+    Translation within(Map<String, String> named, boolean holding) {
+        return new Translation(columns, subject, holding, false, named);
     }
 
     Term held(Term term) {
