@@ -48,6 +48,7 @@
     <div class="fields card">
       <label>${form.label(Attribute.UNUSUAL)}<select data-set="unusual">@template.editor.options(form.choices("", "warn", "hold", "ignore"), form.text("", Attribute.UNUSUAL))</select></label>
       <label>${form.label(Attribute.MONTH)}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), form.text("", Attribute.MONTH))</select></label>
+      <label>${form.label(Attribute.AFTER)}<select data-set="after">@template.editor.options(form.choices("", "keep", "archive", "delete"), form.text("", Attribute.AFTER))</select></label>
       @template.editor.keys(texts, form, "", false)
     </div>
 

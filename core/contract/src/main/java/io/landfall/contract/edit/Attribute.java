@@ -54,6 +54,8 @@ public enum Attribute {
     CHANNELS(Message.of("run.channels")),
     REPORT_LANGUAGE(Message.of("edit.label.report-language")),
     UNUSUAL(Message.of("edit.label.unusual")),
+    /** What happens to a file in the inbox when it is stored. */
+    AFTER(Message.of("edit.label.after")),
     SENDERS(Message.of("edit.label.senders")),
     EXPECTED(Message.of("edit.label.expected")),
     IGNORED_COLUMNS(ContractKeys.IGNORED_COLUMNS),

@@ -81,6 +81,7 @@ public final class Attributes {
             case CHANNELS -> RecordingEdits.plots(editor.property(owner, DatasetEdits.REPORT));
             case REPORT_LANGUAGE -> editor.property(owner, DatasetEdits.REPORT).path("language");
             case UNUSUAL -> editor.property(owner, DatasetEdits.UNUSUAL).asText("warn");
+            case AFTER -> editor.property(owner, DatasetEdits.AFTER).asText("keep");
             case SENDERS -> editor.property(owner, DatasetEdits.SENDERS);
             case EXPECTED ->
                 contract.arrival().deliveries().map(Attributes::expected).orElse(Map.of());

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Changes what a contract declares for its dataset as a whole. */
 final class DatasetEdits {
     static final String DELIVERY = "landfall.delivery";
+    static final String AFTER = "landfall.after";
     static final String UNUSUAL = "landfall.unusual";
     static final String SENDERS = "landfall.senders";
     static final String IGNORED = ContractKeys.IGNORED_COLUMNS.property();

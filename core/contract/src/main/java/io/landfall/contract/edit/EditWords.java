@@ -84,7 +84,7 @@ public final class EditWords {
             case MARKS ->
                 Phrases.first(Mark.listOf(value).stream().map(MarkWords::of).toList(), MAX_NAMED);
             case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
-            case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
+            case TYPE, SAME_KEY, UNUSUAL, AFTER, REPORT_LANGUAGE -> choice(edit.text());
             case RECORDING -> RecordingEdits.inWords(value, contract.contract());
             case KEY, DELIVERY, MONTH, SUMS, FIRST, LAST, AVERAGED, CATEGORY, CHANNELS ->
                 Phrases.first(
@@ -153,6 +153,9 @@ public final class EditWords {
             case "warn" -> Message.of("edit.choice.warn");
             case "hold" -> Message.of("edit.choice.hold");
             case "ignore" -> Message.of("edit.choice.ignore");
+            case "keep" -> Message.of("edit.choice.keep");
+            case "archive" -> Message.of("edit.choice.archive");
+            case "delete" -> Message.of("edit.choice.delete");
             case "day" -> Message.of("edit.choice.day");
             case "week" -> Message.of("edit.choice.week");
             case "month" -> Message.of("edit.choice.month");

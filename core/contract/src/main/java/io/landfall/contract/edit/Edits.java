@@ -63,6 +63,7 @@ public final class Edits {
                 case CHANNELS -> recording.channels(edit);
                 case REPORT_LANGUAGE -> dataset.reportLanguage(edit.text());
                 case UNUSUAL -> editor.setProperty(editor.root(), DatasetEdits.UNUSUAL, edit.text());
+                case AFTER -> editor.setProperty(editor.root(), DatasetEdits.AFTER, edit.text());
                 case SENDERS -> SenderEdits.apply(edit, editor);
                 case SERIES -> series.set(edit);
                 case FIXED_FORM -> dataset.fixedForm(edit);

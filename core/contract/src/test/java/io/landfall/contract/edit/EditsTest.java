@@ -65,6 +65,8 @@ class EditsTest {
             {'column':'pieces','set':'replacements','to':[{'value':'?','by':''}]} | 'Штук' · Replacements: '?' → ''
             {'set':'delivery','to':['item','day']} | What identifies a delivery: item, day
             {'set':'unusual','to':'hold'} | If a file looks unusual: hold it until someone decides
+            {'set':'after','to':'archive'} | When a file is stored, its source in the inbox: is moved to the folder .archive
+            {'set':'after','to':'delete'} | When a file is stored, its source in the inbox: is deleted; Landfall keeps its copy
             {'set':'same-key','to':'last'} | If two files have the same key: the newer row counts
             {'set':'month','to':''} | Monthly workbooks, by the column: no
             {'set':'senders','to':[{'name':'Юг','column':'receipt','startsWith':'Ю-'}]} | Senders: Юг
