@@ -6,6 +6,7 @@
 @import io.landfall.contract.form.saved.FormVersion
 @import io.landfall.totals.figure.FormColumns
 @import java.util.List
+@import java.util.Map
 @import java.util.Optional
 @param Texts texts
 @param Person person
@@ -13,6 +14,7 @@
 @param List<List<FormVersion>> forms
 @param List<String> installed
 @param Optional<FormVersion> report
+@param Map<FormVersion, String> foreign
 @param String unused
 !{String home = "/datasets/" + contract.dataset();}
 @template.layout(texts = texts, person = person, title = texts.get("forms.page"), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
@@ -25,6 +27,14 @@
     <label class="button admins">${texts.get("forms.upload-new")}<input type="file" accept=".zip" data-form="${home}/forms/${unused}" data-wait="${texts.get("forms.checking")}"></label>
   </p>
   <p class="hint senders">${texts.get("forms.intro")}</p>
+  @if(!foreign.isEmpty())
+    <form id="take" class="fields decide senders" data-send="${home}/marks/take" data-wait="${texts.get("forms.checking")}">
+      <label>${texts.get("forms.foreign")}<select name="source">
+        @for(var other : foreign.entrySet())<option value="${other.getKey().dataset()}/${other.getKey().form()}">${other.getValue()}</option>@endfor
+      </select></label>
+      <button>${texts.get("forms.take")}</button>
+    </form>
+  @endif
   <div data-load="${home}/marks/mistakes"></div>
   @for(List<FormVersion> versions : forms)
     !{FormVersion form = versions.get(0); String address = home + "/forms/" + form.form();}

@@ -10,11 +10,20 @@
 @param ShownItems items
 @param Vocabulary vocabulary
 !{EditorForm editor = new EditorForm(items.values(), texts);}
-@for(String name : List.of("formula", "conversion"))
+@for(String name : List.of("formula", "conversion", "zeroing"))
   @template.formulas.dialog(texts = texts, name = name, kind = "formula", hasPreview = true, content = @`
     <div class="fields">
-      @if(name.equals("conversion"))
+      @if(!name.equals("formula"))
         @template.formulas.channel(texts, items.channels(true))
+        @template.formulas.further(texts, items.channels(true))
+      @endif
+      @if(name.equals("zeroing"))
+        <label>${texts.get("formulas.field.zero")}<select name="zero" data-word="${texts.get("formulas.zeroed")}">
+          <option value="">${texts.get("formulas.zero.start")}</option>
+          @for(String phase : items.phaseNames())<option value="${phase}">${texts.get("formulas.zero.phase", phase)}</option>@endfor
+        </select></label>
+        <label>${texts.get("formulas.field.first")}<input type="number" name="first" value="1" min="0" step="any" required></label>
+      @elseif(name.equals("conversion"))
         <label>${texts.get("formulas.field.from")}<select name="from" data-units="${Units.TABLE}" data-quantities="${texts.get("formulas.quantities")}"><option value="">${texts.get("proposal.choose")}</option></select></label>
         <label>${texts.get("formulas.field.to")}<select name="to" data-word="${texts.get("formulas.in-unit")}"></select></label>
       @endif

@@ -13,6 +13,7 @@
 @template.formulas.dialog(texts = texts, name = "spikes", kind = "spikes", hasPreview = true, content = @`
   <div class="fields">
     @template.formulas.channel(texts, items.channels(false))
+    @template.formulas.further(texts, items.channels(false))
     @template.formulas.field(texts, "jump", true)
     <label>${texts.get("formulas.field.rows")}<input type="text" inputmode="numeric" name="rows" value="${Spikes.DEFAULT_ROWS}" required></label>
   </div>
@@ -43,6 +44,7 @@
   <p class="hint">${texts.get("formulas.about.limit")}</p>
   <div class="fields">
     @template.formulas.channel(texts, items.channels(true))
+    @template.formulas.further(texts, items.channels(true))
     @template.formulas.field(texts, "atLeast", false)
     @template.formulas.field(texts, "atMost", false)
     @template.formulas.field(texts, "seconds", false)
@@ -67,15 +69,5 @@
   </div>
 `)
 @template.formulas.dialog(texts = texts, name = "channels", kind = "channels", hasPreview = false, content = @`
-  <div class="fields"><label class="whole">${texts.get("formulas.search")}<input type="search"></label></div>
-  <p class="actions">
-    <button type="button" data-tick="true">${texts.get("formulas.tick")}</button>
-    <button type="button" data-tick="false">${texts.get("formulas.untick")}</button>
-    <output class="hint" data-text="${texts.get("formulas.found")}"></output>
-  </p>
-  <div class="switches ticks">
-    @for(var channel : items.tickedFirst().entrySet())
-      <label><input type="checkbox" name="channel" value="${channel.getKey()}"><bdi>${channel.getValue()}</bdi></label>
-    @endfor
-  </div>
+  @template.formulas.ticks(texts, "channel", items.tickedFirst())
 `)

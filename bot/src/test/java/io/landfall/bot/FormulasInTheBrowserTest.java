@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +51,8 @@ final class FormulasInTheBrowserTest {
                   - {name: water, physicalName: "Вода, °С", logicalType: number}
                   - {name: force, physicalName: "<b>Force [N]", logicalType: number}
             """;
+    private static final String RECORDING = """
+            [{"set": "recording", "to": {"time": "t", "unit": "s"}}]""";
     private static final String TYPO = "2 * [Frce]";
 
     @TempDir
@@ -209,13 +213,7 @@ final class FormulasInTheBrowserTest {
 
     @Test
     void savesThatAChannelOfARecordingMustBeInAList() throws Exception {
-        ContractEditor list =
-                new ContractEditor(RIG.replace("id: rig", "id: loads").getBytes(StandardCharsets.UTF_8));
-        EventData known = new EventData.DatasetsChanged(
-                2, List.of(new EventData.Dataset("rig", "rig"), new EventData.Dataset("loads", "loads")));
-        bot.take(List.of(
-                new StageEvent("lists", "datasets", StageEvent.FLINK_JOB, TestEvents.BEGIN.plusSeconds(1), 0, known)));
-        bot.bot.parts.datasets.follow(List.of(inForce.contract(), list.contract()));
+        follow(new ContractEditor(RIG.replace("id: rig", "id: loads").getBytes(StandardCharsets.UTF_8)));
         open("en", "/formulas");
         click("[data-ready] #time button");
         fillIn("recording", "true", "time", "t", "unit", "ms");
@@ -228,6 +226,122 @@ final class FormulasInTheBrowserTest {
 
         browser.await("#saved");
         assertThat(inForce.contract().evaluation().texts()).containsExactly("[Вода, °С] IN [loads]![Вода, °С]");
+    }
+
+    @Test
+    void appliesLinesFromTheTopAndStopsAtAWrongOne() throws Exception {
+        save(RIG.getBytes(StandardCharsets.UTF_8), RECORDING);
+        open("ru", "/formulas");
+        click("[data-ready] #add-lines");
+        field("lines").sendKeys("[Вода] < 90");
+        click("dialog .main");
+        browser.await("#refusal", "Это не формула");
+        field("lines").clear();
+        fillIn("seconds", "0,5", "lines", """
+                Момент, Н·м = 0,4 * [force]
+                нагрев: [Вода] > 30
+                покой:
+
+                -1 <= [Момент] ≤ 7,5; "нагрев"
+                Torque = %s
+                [Вода] >= 4
+                """.formatted(TYPO));
+        click("dialog .main");
+        browser.await("#refusal", "unknown");
+        assertThat(field("lines").getDomProperty("value")).isEqualTo("Torque = " + TYPO + "\n[Вода] >= 4");
+        assertThat(PageFit.problems(browser, "formulas-lines")).isEmpty();
+        field("lines").sendKeys("Torque = 2 * [Момент]");
+        apply("#change-limit-1");
+        click("#save");
+
+        browser.await(".in-words", "не меньше -1, не больше 7,5, на режиме");
+        Evaluation saved = inForce.contract().evaluation();
+        assertThat(saved.texts()).containsExactly("0,4 * [force]", "2 * [Момент]", "[Вода] > 30");
+        assertThat(saved.phases().get(0).seconds()).isEqualByComparingTo("0.5");
+        assertThat(saved.limits())
+                .extracting("column")
+                .containsExactly(saved.formulas().get(0).column(), "water");
+        assertThat(inForce.contract().columns().get(3).unit()).contains("Н·м");
+        assertThat(Edit.typeOf(inForce.contract().columns().get(3))).isEqualTo("decimal(18,3)");
+    }
+
+    @Test
+    void zeroesConvertsAndLimitsTheChannelsThatASearchFinds() throws Exception {
+        String channels = IntStream.rangeClosed(1, 100)
+                .mapToObj(number -> """
+                              - {name: g@, physicalName: Тензо_@, logicalType: number}
+                              - {name: p@, physicalName: "Давление @, бар", logicalType: number}
+                        """.replace("@", Integer.toString(number)))
+                .collect(Collectors.joining());
+        save((RIG + channels).getBytes(StandardCharsets.UTF_8), RECORDING);
+        open("ru", "/formulas");
+        tickFound("[data-ready] #add-zeroing", "тензо");
+        browser.await(".trial[aria-busy=false] canvas");
+        assertThat(PageFit.problems(browser, "formulas-zeroing")).isEmpty();
+        apply("#formula li");
+        tickFound("#add-conversion", "давл 7");
+        new Select(field("to")).selectByVisibleText("кПа");
+        apply("#formula li:nth-child(119)");
+        tickFound("#add-limit", "от нуля");
+        fillIn("atMost", "45");
+        apply("#limit li");
+        click("#save");
+
+        browser.await("#saved");
+        Evaluation saved = inForce.contract().evaluation();
+        assertThat(saved.formulas()).hasSize(100 + 19);
+        assertThat(saved.formulas().get(99).text())
+                .isEqualTo("[Тензо_100] - СРЗНАЧ([Тензо_100]; SECONDS() <= МИН(SECONDS()) + 1)");
+        assertThat(saved.formulas().get(118).text()).isEqualTo("[Давление 97, бар] * 100");
+        assertThat(inForce.contract().titleOf(saved.formulas().get(118).column()))
+                .isEqualTo("Давление 97 в кПа");
+        assertThat(saved.limits())
+                .hasSize(100)
+                .extracting("column")
+                .isEqualTo(saved.computed().subList(0, 100));
+    }
+
+    private static void tickFound(String button, String words) {
+        click(button);
+        click("dialog .further summary");
+        browser.await("dialog [type=search]").sendKeys(words);
+        click("dialog [data-tick=true]");
+    }
+
+    @Test
+    void takesTheSettingsOfAnotherDatasetAndSaysWhatDidNotFit() throws Exception {
+        ContractEditor other = new ContractEditor(
+                RIG.replace("id: rig", "id: loads").replace("Вода", "Масло").getBytes(StandardCharsets.UTF_8));
+        Edits.apply(Edit.parse(RECORDING), other);
+        Edits.apply(Edit.parse("""
+                [{"set": "limits", "to": [{"column": "force", "atMost": 5}, {"column": "water", "atMost": 90}]}]"""), other);
+        save(RIG.getBytes(StandardCharsets.UTF_8), RECORDING);
+        String sha256 = other.contract().sha256();
+        hdfs.write(Layout.contract("loads", sha256), new String(other.document(), StandardCharsets.UTF_8));
+        Map<String, String> both = Map.of("rig", inForce.contract().sha256(), "loads", sha256);
+        hdfs.write(
+                Layout.contractSet(1), new ContractSet(1, TestEvents.BEGIN, "web", List.of(), both, Optional.empty()));
+        follow(other);
+        open("ru", "/formulas");
+        click("[data-ready] #add-settings");
+        fillIn("source", "loads");
+        apply("#limit li");
+
+        browser.await("#taken", "здесь нет «Масло, °С»");
+        assertThat(PageFit.problems(browser, "formulas-taken")).isEmpty();
+        click("#save");
+        browser.await("#saved");
+        assertThat(inForce.contract().evaluation().limits())
+                .extracting("column")
+                .containsExactly("force");
+    }
+
+    private static void follow(ContractEditor loads) throws Exception {
+        EventData known = new EventData.DatasetsChanged(
+                2, List.of(new EventData.Dataset("rig", "rig"), new EventData.Dataset("loads", "loads")));
+        bot.take(List.of(
+                new StageEvent("lists", "datasets", StageEvent.FLINK_JOB, TestEvents.BEGIN.plusSeconds(1), 0, known)));
+        bot.bot.parts.datasets.follow(List.of(inForce.contract(), loads.contract()));
     }
 
     @Test

@@ -64,6 +64,10 @@ final class NameNodeStub implements AutoCloseable {
         files.put(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    void writeBytes(String path, byte[] bytes) {
+        files.put(path, bytes);
+    }
+
     Optional<byte[]> read(String path) {
         return Optional.ofNullable(files.get(path));
     }

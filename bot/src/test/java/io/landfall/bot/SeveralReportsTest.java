@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
@@ -21,6 +23,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +31,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -195,6 +199,44 @@ class SeveralReportsTest {
         }
     }
 
+    @Test
+    void aFormOfAnotherDatasetIsUploadedWithItsOccasionAndWithoutItsRecipients() throws Exception {
+        FormArchive archive = new FormArchive(Map.of("template.docx", new byte[] {7}));
+        offices.hdfs.writeBytes(FormStore.archivePath("0"), archive.zip());
+        save("costs", "memo", Optional.of(Occasion.CLOSING));
+        save("secret", "act", Optional.of(Occasion.CLOSING));
+        List<EventData.Dataset> known =
+                List.of(new EventData.Dataset(Offices.DATASET, "Sales"), new EventData.Dataset("costs", "Sales"));
+        offices.lone.take(List.of(new StageEvent(
+                "both",
+                "datasets",
+                StageEvent.FLINK_JOB,
+                offices.lone.clock.instant(),
+                0,
+                new EventData.DatasetsChanged(2, known))));
+        offices.lone.bot.parts.datasets.follow(Stream.of(Offices.DATASET, "costs")
+                .map(name -> Offices.CONTRACT.replace(Offices.DATASET, name).getBytes(StandardCharsets.UTF_8))
+                .map(document -> new ContractEditor(document).contract())
+                .toList());
+        answerForms();
+
+        assertThat(offices.ask("GET", Offices.PAGE + "/forms", "").body())
+                .contains("value=\"costs/memo\"")
+                .doesNotContain("The act");
+        assertThat(offices.ask("POST", Offices.PAGE + "/marks/take", "source=secret/act")
+                        .statusCode())
+                .isEqualTo(404);
+        assertThat(occasionAfter("/marks/take", "source=costs/memo")).contains(Occasion.CLOSING);
+        Map<String, String> arguments = given.get(0).arguments();
+        assertThat(arguments).containsEntry("dataset", Offices.DATASET).containsEntry("title", "The memo");
+        assertThat(arguments.get("schedule")).doesNotContain("chief@example.org");
+        byte[] upload = offices.hdfs
+                .read(FormStore.uploadPath(Argument.UPLOAD.in(arguments).orElseThrow()))
+                .orElseThrow();
+        assertThat(FormArchive.unzip(upload).file("template.docx").orElseThrow())
+                .containsExactly(7);
+    }
+
     /** Stands for the report service. */
     private void answerForms() {
         offices.lone.publishWith(offices.lone.bot.publishEvents(event -> {
@@ -222,12 +264,16 @@ class SeveralReportsTest {
     }
 
     private void save(String form, Optional<Occasion> occasion) throws InterruptedException {
+        save(Offices.DATASET, form, occasion);
+    }
+
+    private void save(String dataset, String form, Optional<Occasion> occasion) throws InterruptedException {
         offices.lone.clock.pass(Duration.ofSeconds(1));
         FormSchedule schedule = new FormSchedule(FormSchedule.NONE.period(), "", ZoneOffset.UTC, CHIEF, occasion);
         offices.hdfs.write(
                 FormStore.entryPath(++saved),
                 new FormVersion(
-                        Offices.DATASET,
+                        dataset,
                         form,
                         1,
                         FormVersion.Step.UPLOADED,

@@ -5,6 +5,7 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Download;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.Visitors;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
@@ -60,6 +61,7 @@ public final class FormPages implements WebFeature {
         routes.get(FormRoutes.FORM + "/{version}/{file}", this::download);
         routes.post(FormRoutes.FORM + "/upload", FormRoutes.refusing(this::upload));
         routes.post(FormRoutes.MARKS + "/upload", FormRoutes.refusing(this::upload));
+        routes.post(FormRoutes.MARKS + "/take", FormRoutes.refusing(this::take));
         routes.post(
                 FormRoutes.FORM + "/make",
                 context -> commands.answer(
@@ -105,12 +107,47 @@ public final class FormPages implements WebFeature {
                         installed,
                         "report",
                         forms.store().reportOf(contract.dataset()),
+                        "foreign",
+                        foreign(context),
                         "unused",
                         FormRoutes.newName(),
                         "forms",
                         versions.values().stream()
                                 .sorted(Comparator.comparing(own -> !own.get(0).exists()))
                                 .toList()));
+    }
+
+    /** The Word and Excel forms of the other datasets that the person may see, by a name for people. Other forms name columns in SQL. */
+    private Map<FormVersion, String> foreign(Context context) throws IOException {
+        Map<FormVersion, String> foreign = new LinkedHashMap<>();
+        List<FormVersion> newest = forms.store().newest();
+        for (DatasetContract other : forms.datasets().othersSeenBy(Visitors.of(context), forms.contract(context))) {
+            newest.stream()
+                    .filter(form -> form.dataset().equals(other.dataset()) && form.exists() && form.hasOnlyMarks())
+                    .forEach(form -> foreign.put(form, other.title() + ": " + form.title()));
+        }
+        return foreign;
+    }
+
+    /** Uploads another dataset's form, so its marks are checked here. Its recipients stay behind. */
+    private void take(Context context) throws IOException, InterruptedException {
+        commands.permit(context, Verb.FORM.role(), "form " + context.pathParam("dataset"));
+        FormVersion form = foreign(context).keySet().stream()
+                .filter(each -> (each.dataset() + "/" + each.form()).equals(context.formParam("source")))
+                .findFirst()
+                .orElseThrow(NotFoundResponse::new);
+        String dataset = forms.contract(context).dataset();
+        String name = forms.store().inForce(dataset, form.form()).isEmpty() ? form.form() : FormRoutes.newName();
+        FormSchedule schedule =
+                form.schedule().occasion().map(FormSchedule.NONE::on).orElse(FormSchedule.NONE);
+        String id = FormRoutes.newId();
+        hdfs.writeNew(FormStore.uploadPath(id), forms.store().archive(form).zip());
+        commands.answer(
+                context,
+                forms.change(context, name)
+                        .with(Argument.UPLOAD, id)
+                        .with(Argument.TITLE, form.title())
+                        .with(Argument.SCHEDULE, Json.text(schedule)));
     }
 
     private FormVersion version(Context context) throws IOException {

@@ -36,7 +36,11 @@ record FormRoutes(Datasets datasets, FormStore store) {
 
     /** Begins the command that changes the form. */
     Request change(Context context) {
-        String form = Optional.of(name(context)).filter(Argument.FORM::accepts).orElseThrow(NotFoundResponse::new);
+        return change(context, name(context));
+    }
+
+    Request change(Context context, String name) {
+        String form = Optional.of(name).filter(Argument.FORM::accepts).orElseThrow(NotFoundResponse::new);
         Request request =
                 Verb.FORM.with(Argument.DATASET, contract(context).dataset()).with(Argument.FORM, form);
         Person author = Visitors.of(context);

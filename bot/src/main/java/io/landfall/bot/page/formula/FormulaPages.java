@@ -19,11 +19,13 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
 import io.landfall.drafting.preview.FormulaRequest;
@@ -65,7 +67,8 @@ public final class FormulaPages implements WebFeature {
 
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
-        routes.get("/datasets/{dataset}/formulas", context -> show(context, "formulas/page", saved(context)));
+        routes.get(
+                "/datasets/{dataset}/formulas", context -> show(context, "formulas/page", saved(context), List.of()));
         routes.post("/datasets/{dataset}/formulas", refusing(this::step));
         routes.post("/datasets/{dataset}/formulas/preview", refusing(this::preview));
     }
@@ -103,8 +106,13 @@ public final class FormulaPages implements WebFeature {
 
     private void step(Context context) throws IOException {
         UnsavedContract contract = unsaved(context);
+        if (form(context).text("kind").equals("settings")) {
+            takeSettings(context, contract);
+            return;
+        }
         contract.apply(ItemEdits.of(form(context), contract.now(), others(context, contract))
                 .edits());
+        contract.apply(FurtherChannels.of(form(context), contract.now()));
         if (form(context).kind() == ItemKind.FIGURE && !form(context).removes()) {
             // Only the changed contract shows whether the figure is now calculated from itself.
             Figure.parse(
@@ -112,14 +120,31 @@ public final class FormulaPages implements WebFeature {
                     contract.now().contract(),
                     others(context, contract));
         }
-        show(context, "formulas/items", contract);
+        show(context, "formulas/items", contract, List.of());
+    }
+
+    private void takeSettings(Context context, UnsavedContract contract) throws IOException {
+        ItemForm form = form(context);
+        List<DatasetContract> others = others(context, contract);
+        DatasetContract source = others.stream()
+                .filter(other -> other.dataset().equals(form.text("source")))
+                .findFirst()
+                .orElseThrow(() -> form.refusal("stale"));
+        if (Recording.of(source).isPresent()
+                != Recording.of(contract.now().contract()).isPresent()) {
+            throw form.refusal("other-kind", source.title());
+        }
+        Attributes given = new Attributes(new ShownContracts(hdfs).editable(source.dataset()));
+        TakenSettings taken = new TakenSettings(given, contract.now(), others, form.texts());
+        contract.apply(taken.edits());
+        show(context, "formulas/items", contract, taken.notes());
     }
 
     private List<DatasetContract> others(Context context, UnsavedContract contract) {
         return datasets.othersSeenBy(Visitors.of(context), contract.now().contract());
     }
 
-    private void show(Context context, String template, UnsavedContract contract) {
+    private void show(Context context, String template, UnsavedContract contract, List<String> notes) {
         Texts texts = Pages.texts(context);
         DatasetContract own = contract.now().contract();
         List<DatasetContract> others = others(context, contract);
@@ -127,9 +152,14 @@ public final class FormulaPages implements WebFeature {
                 context,
                 template,
                 Map.of(
-                        "items", new ShownItems(contract.now(), others, texts),
-                        "vocabulary", Vocabulary.of(own, others, texts),
-                        "changes", contract.changes()));
+                        "items",
+                        new ShownItems(contract.now(), others, texts),
+                        "vocabulary",
+                        Vocabulary.of(own, others, texts),
+                        "notes",
+                        notes,
+                        "changes",
+                        contract.changes()));
     }
 
     private void preview(Context context) throws IOException, InterruptedException, NoAnswerException {

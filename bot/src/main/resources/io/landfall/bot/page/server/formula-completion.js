@@ -42,7 +42,7 @@ const element = (name, properties) => Object.assign(document.createElement(name)
  * @param {Vocabulary} vocabulary
  * @param {() => Record<string, string>} parameters those of the last file, as far as they are known
  * @param {Record<string, string>} words "parameter" and "suggestions" in the reader's language
- * @param {() => void} finish what Enter does while nothing is offered
+ * @param {(() => void) | undefined} finish what Enter does while nothing is offered, instead of beginning a line
  */
 export function completeIn(form, vocabulary, parameters, words, finish) {
   const box = element("ul", { id: "suggestions", role: "listbox", ariaLabel: words.suggestions });
@@ -106,13 +106,14 @@ export function completeIn(form, vocabulary, parameters, words, finish) {
       return;
     }
     const choose = () => open && accept(open.terms[open.active]);
-    /** @type {Record<string, () => void>} */
+    /** @type {Record<string, (() => void) | undefined>} */
     const actions = open
       ? { ArrowDown: () => activate(1), ArrowUp: () => activate(-1), Enter: choose, Tab: choose, Escape: close }
       : { Enter: finish };
-    if (actions[event.key]) {
+    const action = actions[event.key];
+    if (action) {
       event.preventDefault();
-      actions[event.key]();
+      action();
     } else if (/^(Arrow|Home|End)/.test(event.key)) {
       close();
     }

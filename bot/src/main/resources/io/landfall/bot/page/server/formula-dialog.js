@@ -1,7 +1,8 @@
 // The dialog in which one item is added or changed, with a preview that follows the typing.
 import { copyOf, dataOf, fieldsOf, find } from "./elements.js";
 import { completeIn } from "./formula-completion.js";
-import { ASSISTANTS } from "./formula-forms.js";
+import { ASSISTANTS, searchChannels } from "./formula-forms.js";
+import { applyLines } from "./formula-lines.js";
 import { PreviewPane } from "./formula-preview.js";
 
 /**
@@ -48,13 +49,17 @@ export function openForm(name, fields, { page, vocabulary, previews, step }) {
   const values = () => fieldsOf(form);
   const pane = form.querySelector(".trial") && new PreviewPane(form, previews);
   ASSISTANTS[name]?.(form, vocabulary, fields);
+  if (form.querySelector(".ticks")) {
+    searchChannels(form);
+  }
   fill(form, fields);
   const initial = String(values());
 
   if (form.querySelector(".formula")) {
     const columns = vocabulary.columns.filter((column) => column.name !== fields.key);
     const own = form.querySelector("[data-vocabulary]")?.getAttribute("data-vocabulary"); // a figure has other names and functions
-    completeIn(form, own ? JSON.parse(own) : { ...vocabulary, columns }, () => previews.parameters ?? {}, dataOf(page), () => form.requestSubmit());
+    const finish = name === "lines" ? undefined : () => form.requestSubmit();
+    completeIn(form, own ? JSON.parse(own) : { ...vocabulary, columns }, () => previews.parameters ?? {}, dataOf(page), finish);
     previews.findParameters();
   }
 
@@ -77,7 +82,7 @@ export function openForm(name, fields, { page, vocabulary, previews, step }) {
       return;
     }
     sent.set("inferred", preview?.type ?? "");
-    const reason = await step(sent);
+    const reason = await (name === "lines" ? applyLines(form, { page, vocabulary, previews, step }) : step(sent));
     if (reason === undefined) {
       dialog.close();
     } else {

@@ -6,6 +6,9 @@ import { conversion, unitOf, unitsIn } from "./formula-units.js";
 
 const UNIT_IN_TITLE = /\s*(?:,\s*([^,]+)|\(([^()]+)\)|\[([^[\]]+)])$/;
 
+/** @param {string} title */
+export const withoutUnit = (title) => title.replace(UNIT_IN_TITLE, "");
+
 /** @param {HTMLFormElement} form */
 const changed = (form) => form.dispatchEvent(new Event("input"));
 
@@ -38,8 +41,31 @@ function convertUnit(form, vocabulary) {
     unit.value = wanted?.symbol ?? "";
     formula.value = given && wanted ? conversion(source.text, given, wanted) : "";
     if (title.value === proposed) {
-      const bare = suffix === source.about || unitOf(units, suffix) ? source.label.replace(UNIT_IN_TITLE, "") : source.label;
+      const bare = suffix === source.about || unitOf(units, suffix) ? withoutUnit(source.label) : source.label;
       title.value = proposed = to.value && `${bare} ${to.dataset.word} ${unit.value}`; // with a comma, the bare name would mean two columns
+    }
+    changed(form);
+  });
+}
+
+/** Writes name, unit and formula of a channel less its mean in a phase or at the start. A name that was typed stays. @type {Assistant} */
+function zeroChannel(form, vocabulary) {
+  const [column, zero] = ["column", "zero"].map((name) => find(form, `[name=${name}]`, HTMLSelectElement));
+  const [title, unit, first] = ["title", "unit", "first"].map((name) => find(form, `[name=${name}]`, HTMLInputElement));
+  const formula = find(form, "[name=formula]", HTMLTextAreaElement);
+  const [average, min] = ["AVERAGE", "MIN"].map((name) => vocabulary.functions.find((each) => each.name === name)?.text);
+  let proposed = "";
+  form.addEventListener("change", ({ target }) => {
+    first.disabled = zero.value !== "";
+    const source = vocabulary.columns.find((each) => each.name === column.value);
+    if (!source || ![column, zero, first].some((each) => each === target)) {
+      return;
+    }
+    const rows = zero.value ? `"${zero.value.replaceAll('"', '""')}"` : `SECONDS() <= ${min}SECONDS()) + ${first.value}`;
+    formula.value = `${source.text} - ${average}${source.text}; ${rows})`;
+    unit.value = source.about;
+    if (title.value === proposed) {
+      title.value = proposed = `${source.about && source.label.includes(source.about) ? withoutUnit(source.label) : source.label} ${zero.dataset.word}`;
     }
     changed(form);
   });
@@ -83,16 +109,26 @@ function listPhases(form, vocabulary, fields) {
   });
 }
 
-/** Shows the channels that have all words of the search. Hidden ones keep their ticks. @type {Assistant} */
-function searchChannels(form) {
+/**
+ * Shows the channels that have all words of the search. Hidden ones keep their ticks. A form without its own channel gets the first that is ticked.
+ * @param {HTMLFormElement} form
+ */
+export function searchChannels(form) {
+  const column = form.querySelector("[name=column]");
   const search = find(form, "[type=search]", HTMLInputElement);
   const count = find(form, "output", HTMLOutputElement);
   const labels = [...form.querySelectorAll(".ticks label")].filter((label) => label instanceof HTMLLabelElement);
   const found = () => labels.filter((label) => !label.hidden);
+  let proposed = "";
   form.addEventListener("input", () => {
+    const ticked = labels.map((label) => find(label, "input", HTMLInputElement)).filter((box) => box.checked).map((box) => box.value);
     const words = search.value.toLowerCase().split(/\s+/);
     labels.forEach((label) => { label.hidden = !words.every((word) => label.textContent.toLowerCase().includes(word)); });
-    count.value = dataOf(count).text.replace("{0}", String(found().length)).replace("{1}", String(form.querySelectorAll(":checked").length));
+    count.value = dataOf(count).text.replace("{0}", String(found().length)).replace("{1}", String(ticked.length));
+    if (column instanceof HTMLSelectElement && column.value === proposed && !ticked.includes(proposed) && (proposed || ticked.length > 0)) {
+      column.value = proposed = ticked[0] ?? "";
+      column.dispatchEvent(new Event("change", { bubbles: true }));
+    }
   });
   form.addEventListener("click", ({ target }) => {
     if (target instanceof HTMLElement && target.dataset.tick) {
@@ -109,4 +145,4 @@ function searchChannels(form) {
 }
 
 /** By the names of the forms. @type {Record<string, Assistant | undefined>} */
-export const ASSISTANTS = { conversion: convertUnit, list: requireInList, phases: listPhases, channels: searchChannels };
+export const ASSISTANTS = { conversion: convertUnit, zeroing: zeroChannel, list: requireInList, phases: listPhases };

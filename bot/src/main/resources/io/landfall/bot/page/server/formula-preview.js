@@ -42,6 +42,12 @@ export class Previews {
     return this.#queue;
   }
 
+  /** Waits for the worker as long as it takes. @param {URLSearchParams} fields @returns {Promise<Answer & {preview?: Preview}>} */
+  async settled(fields) {
+    const answer = await this.ask(fields, () => true);
+    return answer && answer.status !== PENDING ? answer : this.settled(fields);
+  }
+
   /** Any preview brings them, so this tries a rule that always holds. */
   findParameters() {
     this.ask(new URLSearchParams({ kind: "rule", formula: "1 = 1" }), () => !this.parameters);

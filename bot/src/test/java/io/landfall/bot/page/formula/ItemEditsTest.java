@@ -154,6 +154,38 @@ final class ItemEditsTest {
         assertThatThrownBy(() -> send("kind=formula&key=power&remove=true")).hasMessageContaining("Top");
     }
 
+    @Test
+    void repeatsAFormulaSpikesAndALimitForFurtherChannels() {
+        send(
+                "kind=formula&column=flow&also=flow&also=head&title=Flow zeroed&formula=[flow] - MIN([Flow])&inferred=integer");
+        send("kind=spikes&column=flow&also=head&jump=5&rows=7");
+        send("kind=limit&column=head&atMost=3");
+        send("kind=limit&column=flow&also=head&atMost=9");
+        send("kind=limit&key=1&column=flow&also=head&atMost=9");
+
+        assertThat(contract().evaluation().formulaOf("head_m_zeroed")).contains("[Head [m]]] - MIN([Head [m]]])");
+        assertThat(unsaved().now().of("head_m_zeroed", Attribute.TYPE).text()).isEqualTo("number");
+        assertThat(contract().evaluation().spikesOf("head").orElseThrow().rows())
+                .isEqualTo(7);
+        assertThat(unsaved().now().of(Attribute.LIMITS).to().valueStream())
+                .extracting(limit -> limit.get("column").asText() + " " + limit.get("atMost"))
+                .containsExactly("head 3", "flow 9", "head 9");
+    }
+
+    @Test
+    void channelsKeepTheirUnitsWhenZeroedAndShareNoFactorOrBoundAcrossUnits() {
+        send("kind=formula&title=Left&unit=bar&formula=[Flow]");
+        send("kind=formula&title=Right&unit=MPa&formula=[Flow]");
+        send("kind=formula&column=left&also=right&title=Left 0&unit=bar&formula=[Left] - 1");
+
+        assertThat(unsaved().now().of("right_0", Attribute.UNIT).text()).isEqualTo("MPa");
+        for (String form : List.of(
+                "kind=formula&column=left&also=right&from=4.1&title=Left in kPa&unit=kPa&formula=[Left] * 100",
+                "kind=limit&column=flow&also=left&also=right&atMost=2")) {
+            assertThatThrownBy(() -> send(form)).hasMessageContaining("different units");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             kind=limit&column=flow&atMost=1,500 | is not a number
@@ -169,6 +201,9 @@ final class ItemEditsTest {
             kind=formula&title=Level&formula=LOG([Flow]*2,5) | LOG([Flow]*2.5)
             kind=figure&figure=flow&formula=MAX([Flow]) | Choose another name
             kind=limit&column=flow&atMost=2 * [Head] | reads a column
+            kind=formula&column=flow&also=head&title=Q&formula=[Flow] | must contain “Flow”
+            kind=formula&column=flow&also=head&title=Flow 2&formula=[Head] | must use “Flow”
+            kind=limit&column=flow&also=gone&atMost=2 | Load the page again
             kind=channels | at least one
             """)
     void refusesAWrongFieldWithItsRemedy(String fields, String reason) {
@@ -185,6 +220,7 @@ final class ItemEditsTest {
         UnsavedContract contract = unsaved();
         contract.apply(ItemEdits.of(new ItemForm(fields, texts), contract.now(), List.of())
                 .edits());
+        contract.apply(FurtherChannels.of(new ItemForm(fields, texts), contract.now()));
         changes = contract.changes();
     }
 
