@@ -106,7 +106,8 @@ final class DraftWriter {
         properties.addAll(unpivot(columns));
         properties.addAll(recording.map(DraftWriter::reportOfRuns).orElseGet(() -> report(columns)));
         properties.add("  - property: landfall.publish");
-        properties.add("    value: {files: [xlsx], "
+        // A workbook of a run's rows is far larger than its recording, and the page gives one on request.
+        properties.add("    value: {" + (recording.isPresent() ? "" : "files: [xlsx], ")
                 + month.map(name -> "month: " + text(name) + ", ").orElse("") + "headers: titles, widen: true}");
         if (!properties.isEmpty()) {
             line("");

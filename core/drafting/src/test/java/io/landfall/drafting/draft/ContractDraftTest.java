@@ -304,12 +304,16 @@ class ContractDraftTest {
 
         assertThat(draft("flight.csv", "Время;Vпр (км/ч);Высота (м)\n" + rows).yaml())
                 .contains("{form: recording-summary, columns: {time: vremya, speed: vpr, height: vysota}, language: ru,"
-                        + " period: recording-overview, outbox: fileName, options: {plots: \"vpr,vysota\"}}");
+                        + " period: recording-overview, outbox: fileName, options: {plots: \"vpr,vysota\"}}")
+                .doesNotContain("files: [");
         assertThat(draft("rig.csv", "Дата;Время;Давление (бар);Т1 (°C)\n" + dated)
                         .yaml())
                 .contains("{form: recording-summary, columns: {time: vremya, date: data}");
         assertThat(draft("sales.csv", "Дата;Время;Сумма;Количество\n" + dated).yaml())
-                .contains("{form: table-totals, columns: {time: data}", "onChange: true, outbox: fileName}");
+                .contains(
+                        "{form: table-totals, columns: {time: data}",
+                        "onChange: true, outbox: fileName}",
+                        "files: [xlsx]");
     }
 
     @Test
