@@ -291,7 +291,7 @@ class BotInTheChatTest {
     }
 
     @Test
-    void sendsTheReportOfAFileAsOneDocumentAndAllOnRequest() throws Exception {
+    void sendsTheWordFileAndThePdfOfAFilesReportAndAllOnRequest() throws Exception {
         TestEvents.wholeWay(FILE).forEach(bot::take);
         Message card = await(message -> text(message).contains("2,918 rows count"));
         StageEvent ready = TestEvents.ready(
@@ -304,7 +304,7 @@ class BotInTheChatTest {
                 .toList();
         assertThat(documents)
                 .extracting(message -> message.document().orElseThrow().fileName())
-                .containsExactly("Climate summary 2012.pdf");
+                .containsExactly("Climate summary 2012.docx", "Climate summary 2012.pdf");
         assertThat(documents)
                 .allSatisfy(message -> assertThat(
                                 message.replyToMessage().orElseThrow().messageId())
@@ -312,7 +312,8 @@ class BotInTheChatTest {
         assertThat(documents)
                 .filteredOn(message -> message.caption().isPresent())
                 .hasSize(1);
-        assertThat(documents.get(0).caption())
+        assertThat(documents)
+                .flatExtracting(message -> message.caption().stream().toList())
                 .contains("📊 Climate summary 2012\nDaily climate · 2012-01-01 to 2012-12-31");
         Path received =
                 chat.file(documents.get(0).document().orElseThrow().fileId()).orElseThrow();
@@ -327,7 +328,7 @@ class BotInTheChatTest {
         Eventually.holds(() -> fromBot().stream()
                         .filter(message -> message.document().isPresent())
                         .count()
-                == 4);
+                == 5);
     }
 
     @Test

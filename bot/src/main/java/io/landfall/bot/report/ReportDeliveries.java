@@ -66,18 +66,19 @@ public final class ReportDeliveries implements DeliveryReaction {
         }
     }
 
-    /** Wants one document of a report in a chat that did not ask for it: the PDF, if there is one. */
+    /** Wants a report in a chat that did not ask for it: the file of its form and the PDF, without a workbook of a Word file's tables. */
     public void announce(Transaction transaction, EventData.ReportReady report, long chatId, Optional<String> replyTo) {
         if (report.documents().isEmpty()) {
             return;
         }
         Content content = content(report, messages.texts(transaction, chatId));
         if (content instanceof Content.Report all) {
-            Content.Document one = all.documents().stream()
-                    .filter(document -> document.name().endsWith(".pdf"))
-                    .findFirst()
-                    .orElse(all.documents().get(0));
-            content = new Content.Report(all.reportId(), all.dataset(), List.of(one), all.caption());
+            Content.Document first = all.documents().get(0);
+            List<Content.Document> shown = all.documents().stream()
+                    .filter(document ->
+                            document.equals(first) || document.name().endsWith(".pdf"))
+                    .toList();
+            content = new Content.Report(all.reportId(), all.dataset(), shown, all.caption());
         }
         messages.put(
                 transaction,
