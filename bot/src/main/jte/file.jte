@@ -25,7 +25,7 @@
 @param List<FileView> generations
 @param Optional<FileView> successor
 @param List<Standing> reports
-@param boolean hasPeriodReports
+@param boolean offersReport
 @template.layout(texts = texts, person = person, title = file.file().name(), assets = List.of("picture.js", "picture.css", "campaign.css"), content = @`
   @if(options.hasDataset())
     @template.dataset.tabs(texts = texts, dataset = file.file().dataset(), title = file.dataset(), current = "files", isBelow = true)
@@ -146,7 +146,8 @@
         @template.fields.link(texts = texts, person = person, report = made.report())
       @endfor
     </p>
-  @elseif(hasPeriodReports && file.known().countingRows() > 0)
+  @endif
+  @if(offersReport && file.known().countingRows() > 0)
     <form class="actions" data-send="/reports" data-then="/datasets/${file.file().dataset()}/reports">
       <input type="hidden" name="dataset" value="${file.file().dataset()}">
       <input type="hidden" name="files" value="${ReportRequests.pattern(file.file().name())}">

@@ -17,6 +17,7 @@
 @param int next
 @param Optional<Dataset> only
 @param boolean hasContract
+@param boolean hasRuns
 @param List<FormVersion> forms
 @param List<Dataset> datasets
 @template.layout(texts = texts, person = person, title = texts.get("reports"), assets = List.of("forms.js", "forms.css"), content = @`
@@ -56,7 +57,7 @@
     <div data-load="/datasets/${name}/reports/periods"></div>
     <p class="actions">
       <a class="button senders" href="/datasets/${name}/builder">${texts.get("forms.build")}</a>
-      @template.forms.upload(texts = texts, dataset = name)
+      @template.forms.upload(texts = texts, dataset = name, hasRuns = hasRuns)
       <a class="button" href="/datasets/${name}/marks">${texts.get("forms.marks")}</a>
       <a class="button" href="/datasets/${name}/forms">${texts.get("forms.page")}</a>
     </p>

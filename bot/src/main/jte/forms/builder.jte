@@ -1,5 +1,6 @@
 @import io.landfall.bot.page.form.BuilderView
 @import io.landfall.bot.page.form.ScheduleFields
+@import io.landfall.bot.state.dataset.Datasets
 @import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.form.saved.FormSchedule
@@ -66,7 +67,8 @@
         <div class="fields">
           <label class="whole">${texts.get("forms.every")}<select name="every">@template.editor.options(view.choices("every", ScheduleFields.EVERY), times.every())</select></label>
           @if(view.saved().filter(FormVersion::hasOnlyMarks).isPresent())
-            <label class="whole" data-if="every=^(?!change|closing)">${texts.get("forms.place")}<select name="place">@template.editor.options(view.choices("place", List.of(ScheduleFields.ADDED, ScheduleFields.STANDARD)), isReport ? ScheduleFields.STANDARD : ScheduleFields.ADDED)</select></label>
+            !{List<String> places = Datasets.hasRuns(view.contract()) ? List.of(ScheduleFields.ADDED, ScheduleFields.STANDARD, ScheduleFields.SUMMARY) : List.of(ScheduleFields.ADDED, ScheduleFields.STANDARD);}
+            <label class="whole" data-if="every=^(?!change|closing)">${texts.get("forms.place")}<select name="place">@template.editor.options(view.choices("place", places), isReport ? ScheduleFields.placeOf(schedule) : ScheduleFields.ADDED)</select></label>
           @endif
           <p class="whole hint" data-if="every=change|closing">${texts.get("forms.occasion.hint")}</p>
           <label data-if="every=month|quarter|year">${texts.get("forms.day")}<select name="day">@for(int day = 1; day <= 28; day++)<option selected="${day == times.day()}">${day}</option>@endfor</select></label>

@@ -1,4 +1,5 @@
 @import io.landfall.bot.page.form.ScheduleFields
+@import io.landfall.bot.state.dataset.Datasets
 @import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
@@ -7,14 +8,13 @@
 @import io.landfall.totals.figure.FormColumns
 @import java.util.List
 @import java.util.Map
-@import java.util.Optional
 @param Texts texts
 @param Person person
 @param DatasetContract contract
 @param List<List<FormVersion>> forms
 @param List<String> installed
-@param Optional<FormVersion> report
 @param Map<FormVersion, String> foreign
+@param List<FormVersion> replacing
 @param String unused
 !{String home = "/datasets/" + contract.dataset();}
 @template.layout(texts = texts, person = person, title = texts.get("forms.page"), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
@@ -22,7 +22,7 @@
   <h1>${texts.get("forms.page")}</h1>
   <p class="actions senders">
     <a class="button main" href="${home}/builder">${texts.get("forms.build")}</a>
-    @template.forms.upload(texts = texts, dataset = contract.dataset())
+    @template.forms.upload(texts = texts, dataset = contract.dataset(), hasRuns = Datasets.hasRuns(contract))
     <a class="button" href="${home}/marks">${texts.get("forms.marks")}</a>
     <label class="button admins">${texts.get("forms.upload-new")}<input type="file" accept=".zip" data-form="${home}/forms/${unused}" data-wait="${texts.get("forms.checking")}"></label>
   </p>
@@ -41,8 +41,8 @@
     <section class="panel saved" data-key="${form.form()}">
       <h2><bdi>${form.title()}</bdi> <small>${form.form()}</small></h2>
       @if(form.exists())
-        !{boolean isReport = report.equals(Optional.of(form));}
-        @if(isReport)<p>${texts.get("forms.is-report")}</p>@endif
+        !{boolean isReport = replacing.contains(form);}
+        @if(isReport)<p>${ScheduleFields.describePlace(form.schedule(), Datasets.hasRuns(contract), texts)}</p>@endif
         @if(!isReport || !form.schedule().cron().isEmpty())<p>${ScheduleFields.describe(form.schedule(), texts)}</p>@endif
         <div class="actions">
           <form data-send="${address}/make" data-then="/reports"><button class="main">${texts.get("forms.make")}</button></form>

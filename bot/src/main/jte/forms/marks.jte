@@ -1,4 +1,5 @@
 @import io.landfall.bot.page.form.MarkSheet
+@import io.landfall.bot.state.dataset.Datasets
 @import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
@@ -11,7 +12,7 @@
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "reports", isBelow = true)
   <h1>${texts.get("forms.marks")}</h1>
   <p>${texts.get("forms.marks.intro")}</p>
-  <p class="actions">@template.forms.upload(texts = texts, dataset = contract.dataset())</p>
+  <p class="actions">@template.forms.upload(texts = texts, dataset = contract.dataset(), hasRuns = Datasets.hasRuns(contract))</p>
   <div data-load="/datasets/${contract.dataset()}/marks/mistakes"></div>
   @if(!sheet.published().problem().isEmpty())<p class="message warning">${sheet.published().problem()}</p>@endif
   @for(var topic : sheet.topics().entrySet())

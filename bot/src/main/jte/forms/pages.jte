@@ -1,4 +1,5 @@
 @import io.landfall.bot.page.form.ScheduleFields
+@import io.landfall.bot.state.dataset.Datasets
 @import io.landfall.bot.state.person.Person
 @import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
@@ -22,7 +23,7 @@
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "reports", isBelow = true)
   <h1><bdi>${form.title()}</bdi></h1>
   <p id="checked" class="message" role="status" data-keep hidden></p>
-  <p id="occasion">${isReport ? texts.get("forms.is-report") : texts.get("forms.is-added", ScheduleFields.describe(form.schedule(), texts))}
+  <p id="occasion">${isReport ? ScheduleFields.describePlace(form.schedule(), Datasets.hasRuns(contract), texts) : texts.get("forms.is-added", ScheduleFields.describe(form.schedule(), texts))}
     <a class="senders" href="${home}/forms/${form.form()}">${texts.get("forms.when")}</a></p>
   <p class="actions">
     <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx" data-form="${home}/forms/${form.form()}" data-wait="${texts.get("forms.checking")}"></label>

@@ -2,8 +2,8 @@
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param String dataset
+@param boolean hasRuns
 <label class="button senders">${texts.get("forms.own")}<input id="own-form" type="file" accept=".docx,.xlsx" data-form="/datasets/${dataset}/marks" data-wait="${texts.get("forms.checking")}"></label>
 <select id="own-place" class="senders" aria-label="${texts.get("forms.place")}">
-  <option value="${ScheduleFields.ADDED}">${texts.get("forms.place.added")}</option>
-  <option value="${ScheduleFields.STANDARD}">${texts.get("forms.place.standard")}</option>
+  @for(String place : ScheduleFields.placesOfUpload(hasRuns))<option value="${place}">${texts.get("forms.place." + place)}</option>@endfor
 </select>

@@ -20,6 +20,7 @@ import io.landfall.bot.notice.deployment.Deployments;
 import io.landfall.bot.notice.mount.MountNotifier;
 import io.landfall.bot.notice.mount.Mounts;
 import io.landfall.bot.notice.schedule.Excuses;
+import io.landfall.bot.notice.schedule.FollowTypedTexts;
 import io.landfall.bot.notice.service.ServiceNotifier;
 import io.landfall.bot.notice.service.Services;
 import io.landfall.bot.page.link.Links;
@@ -101,6 +102,8 @@ final class Bot implements AutoCloseable {
                         parts.mails,
                         parts.chats,
                         parts.messages),
+                new FollowTypedTexts(
+                        parts.datasets, parts.histories, parts.chats, parts.events, parts.files, parts.clock),
                 new CommandResultNotifier(parts.pending, parts.paused),
                 new OwnCommands(
                         Map.of(

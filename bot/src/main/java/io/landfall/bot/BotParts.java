@@ -132,7 +132,7 @@ final class BotParts {
         this.pending = new PendingCommands(messages, events, records, clock);
         this.digests = new Digests(database, datasets, chats, messages, clock);
         this.questions = new OpenQuestions(datasets, chats, messages);
-        this.reports = new Reports(histories);
+        this.reports = new Reports(datasets, histories);
 
         boolean hasTelegram = !settings.token().isEmpty();
         this.accounts = new WebAccounts(database, persons, settings.web(), hasTelegram, clock);

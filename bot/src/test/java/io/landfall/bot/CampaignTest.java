@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.page.server.WebServer;
 import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.chat.Browser;
+import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.RunDate;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.SecretCode;
+import io.landfall.totals.report.ReportBasis;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +62,8 @@ class CampaignTest {
                 folder,
                 hdfs.address(),
                 Optional.empty(),
-                new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()));
+                new RowsDatabase(TestDatabase.url(folder), TestDatabase.password()),
+                LoneBot.CHAT);
         server = lone.bot.pages(0);
         rig = new RigRuns(hdfs, lone);
         rig.declare("Rig", "t", 6, "kN");
@@ -343,6 +352,147 @@ class CampaignTest {
 
     @Test
     void aFormThatFollowsEachFileIsFilledForEachRunSinceItWasSaved() throws Exception {
+        save("protocol", Occasion.CHANGE);
+        Version run = rig.add("new.csv", 7);
+
+        lone.bot.parts.periodReports.look();
+        lone.clock.pass(Duration.ofMinutes(1));
+        lone.bot.parts.periodReports.look();
+
+        assertThat(newCommands())
+                .containsExactly(new EventData.Command(
+                        "report",
+                        Map.of("dataset", "rig", "form", "protocol", "files", "{new.csv}", "versions", run.id()),
+                        "schedule"));
+    }
+
+    @Test
+    void typedTextsHaveTheFurtherFormsOfThatRunFilledAgain() throws Exception {
+        save("protocol", Occasion.STANDARD);
+        save("act", Occasion.CHANGE);
+        save("summary", Occasion.SUMMARY);
+
+        announce("protocol", Optional.of(low.stored().file()), 1, Optional.empty());
+        assertThat(newCommands()).isEmpty();
+        announce("protocol", Optional.of(low.stored().file()), 2, Optional.of("typed"));
+
+        assertThat(newCommands())
+                .containsExactly(new EventData.Command(
+                        "report",
+                        Map.of(
+                                "dataset",
+                                "rig",
+                                "form",
+                                "act",
+                                "files",
+                                "{low.csv}",
+                                "versions",
+                                low.id(),
+                                "revision",
+                                "2"),
+                        "schedule"));
+    }
+
+    @Test
+    void anUploadIsTheFormOfEachRunUnlessItIsACorrectedOne() throws Exception {
+        save("summary", Occasion.SUMMARY);
+        assertThat(get("/datasets/rig/reports"))
+                .containsPattern("id=\"own-place\"[^>]*>\\s*<option value=\"standard\"");
+        assertThat(text("/datasets/rig/forms")).contains("This is the form for several runs");
+        assertThat(get("/datasets/rig/forms/summary/pages"))
+                .contains("name=\"from\"")
+                .doesNotContain("name=\"versions\"");
+        assertThat(get("/datasets/rig/forms/summary")).contains("value=\"summary\" selected");
+
+        assertThat(occasionAfter("/marks/upload?file=a.docx&place=standard")).contains(Occasion.STANDARD);
+        assertThat(occasionAfter("/marks/upload?file=a.docx&place=added")).contains(Occasion.CHANGE);
+        assertThat(occasionAfter("/forms/summary/upload?file=a.docx&place=standard"))
+                .isEmpty();
+        assertThat(occasionAfter("/forms/summary?")).contains(Occasion.SUMMARY);
+    }
+
+    @Test
+    void theSummaryOfTickedRunsGoesToTheChatButNoTrialOfItsForm() throws Exception {
+        save("summary", Occasion.SUMMARY);
+
+        announce(
+                "summary",
+                Optional.empty(),
+                1,
+                Optional.of(post("/reports", "dataset=rig&form=summary").id()));
+        assertThat(reportsForTheChat()).isEmpty();
+
+        StageEvent ticked = post("/datasets/rig/summary", "run=" + low.id() + "&run=" + high.id());
+        announce("summary", Optional.empty(), 1, Optional.of(ticked.id()));
+        assertThat(reportsForTheChat()).singleElement().asString().contains(ticked.id());
+    }
+
+    @Test
+    void aNewVerdictOutdatesAnUploadedSummary() throws Exception {
+        save("summary", Occasion.SUMMARY);
+        announce("summary", Optional.empty(), 1, Optional.of("asked"));
+        ReportBasis basis = new ReportBasis(
+                Optional.of(2L),
+                Set.of(low.id(), high.id()),
+                RunDate.COLUMN,
+                Optional.empty(),
+                Set.of(),
+                Optional.empty());
+        rig.sql("update report set basis = ?, checked_change = 2", Json.text(basis));
+        assertThat(get("/datasets/rig/reports")).contains("summary-asked").doesNotContain("/changes\"");
+
+        rig.declare("Rig", "t", 4, "kN");
+        rig.evaluateAgain(low, 5);
+        lone.bot.checkReports().checkNew();
+
+        assertThat(text("/reports/summary-asked/changes")).contains("low.csv");
+    }
+
+    @Test
+    void aStoredRunOffersItsReportOnceTheFormOfEachRunIsNewer() throws Exception {
+        String page = "/files/" + low.stored().file().key();
+        announce("recording-summary", Optional.of(low.stored().file()), 1, Optional.empty());
+        assertThat(text(page)).contains("low.csv").doesNotContain("Make a report of this file");
+
+        save("protocol", Occasion.STANDARD);
+
+        assertThat(text(page)).contains("Make a report of this file");
+    }
+
+    private List<String> reportsForTheChat() {
+        return lone.database.inTransaction(transaction -> transaction.query(
+                "select message_key from outgoing_message where message_key like 'report:%'", row -> row.getString(1)));
+    }
+
+    private Optional<Occasion> occasionAfter(String path) throws Exception {
+        EventData.Command command =
+                (EventData.Command) post("/datasets/rig" + path, "every=never").data();
+        return Argument.SCHEDULE
+                .in(command.arguments())
+                .flatMap(json -> Json.read(json, FormSchedule.class).occasion());
+    }
+
+    /** Returns the command that the request gives. */
+    private StageEvent post(String path, String body) throws Exception {
+        CompletableFuture<HttpResponse<String>> reply = client.sendAsync(
+                HttpRequest.newBuilder(URI.create(address(path)))
+                        .header("Origin", address(""))
+                        .header(
+                                "Content-Type",
+                                path.contains("/upload")
+                                        ? "application/octet-stream"
+                                        : "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        StageEvent command = lone.awaitCommand();
+        lone.take(List.of(command));
+        lone.answer(command, any -> "", EventData.Outcome.DONE);
+        assertThat(reply.get().statusCode()).isLessThan(300);
+        return command;
+    }
+
+    private void save(String form, Occasion occasion) throws Exception {
         lone.take(List.of(StageEvent.of(
                 "rig",
                 "datasets",
@@ -350,36 +500,51 @@ class CampaignTest {
                 lone.clock.instant(),
                 new EventData.DatasetsChanged(2, List.of(new EventData.Dataset("rig", "Rig"))))));
         lone.clock.pass(Duration.ofSeconds(1));
+        FormStore store = new FormStore(lone.bot.parts.hdfs);
         hdfs.write(
-                FormStore.entryPath(1),
+                FormStore.entryPath(store.log().size() + 1),
                 new FormVersion(
                         "rig",
-                        "protocol",
+                        form,
                         1,
                         FormVersion.Step.UPLOADED,
-                        "Protocol",
+                        form,
                         "0",
                         List.of("template.docx"),
                         Optional.empty(),
                         true,
-                        FormSchedule.NONE.on(FormSchedule.Occasion.CHANGE),
+                        FormSchedule.NONE.on(occasion),
                         "c",
                         "web",
                         lone.clock.instant()));
-        Version run = rig.add("new.csv", 7);
+        lone.bot.parts.datasets.followForms(store.newest());
+    }
 
-        lone.bot.parts.periodReports.look();
-        lone.clock.pass(Duration.ofMinutes(1));
-        lone.bot.parts.periodReports.look();
+    private void announce(String form, Optional<FileRef> file, int revision, Optional<String> command)
+            throws Exception {
+        String id = form + "-" + command.orElse("sealed");
+        EventData.ReportReady report = new EventData.ReportReady(
+                id,
+                "rig",
+                form,
+                file,
+                LocalDate.EPOCH,
+                LocalDate.EPOCH,
+                id,
+                id,
+                revision,
+                List.of(TestEvents.document("pdf")),
+                command);
+        lone.take(List.of(StageEvent.of(id, id, StageEvent.REPORT_JOB, lone.clock.instant(), report)));
+    }
 
+    private List<EventData> newCommands() throws Exception {
         List<StageEvent> events = new ArrayList<>();
         lone.bot.publishEvents(events::add).publishWaiting();
-        assertThat(events)
-                .extracting(StageEvent::data)
-                .containsExactly(new EventData.Command(
-                        "report",
-                        Map.of("dataset", "rig", "form", "protocol", "files", "{new.csv}", "versions", run.id()),
-                        "schedule"));
+        return events.stream()
+                .map(StageEvent::data)
+                .filter(EventData.Command.class::isInstance)
+                .toList();
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.FormVersion.Step;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
@@ -28,6 +29,7 @@ import io.landfall.report.job.OpenForm;
 import io.landfall.report.ledger.Contracts;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.marks.MarkedForm;
+import io.landfall.report.marks.ReportName;
 import io.landfall.report.plan.PlanForm;
 import io.landfall.report.service.FormCommands;
 import io.landfall.report.spark.SharedSparkSession;
@@ -112,8 +114,8 @@ final class SaveForms implements FormCommands {
         Content content = restored.isPresent()
                 ? Content.of(Step.RESTORED, restored.get(), store)
                 : content(request, contract, current, store);
-        FormSchedule schedule = parsed(request, Argument.SCHEDULE, FormSchedule.class, FormSchedule::times)
-                .or(() -> current.or(() -> restored).map(FormVersion::schedule))
+        Optional<FormSchedule> given = parsed(request, Argument.SCHEDULE, FormSchedule.class, FormSchedule::times);
+        FormSchedule schedule = given.or(() -> current.or(() -> restored).map(FormVersion::schedule))
                 .orElse(FormSchedule.NONE);
         byte[] zip = content.archive().zip();
         FormVersion version = new FormVersion(
@@ -134,6 +136,9 @@ final class SaveForms implements FormCommands {
         List<String> warnings = content.step() == Step.REMOVED || content.step() == Step.SCHEDULED
                 ? List.of()
                 : check(content.archive(), version, contract);
+        if (given.isPresent() && hasRowForEachRun(version, content.archive(), contract)) {
+            version = version.with(schedule.forSeveralRuns());
+        }
         if (!files().exists(new Path(root, FormStore.archivePath(version.archive())))) {
             write(FormStore.archivePath(version.archive()), zip);
         }
@@ -141,6 +146,20 @@ final class SaveForms implements FormCommands {
         return warnings.isEmpty()
                 ? withUnreadMarks(version, content.archive(), contract)
                 : Message.of("builder.doubtful").with("saved", result(version)).with("warnings", warnings);
+    }
+
+    /** Only an upload is judged by its marks, so that a person can choose otherwise afterwards. */
+    private boolean hasRowForEachRun(FormVersion version, FormArchive archive, DatasetContract contract)
+            throws IOException {
+        if (version.step() != Step.UPLOADED
+                || !version.hasOnlyMarks()
+                || Recording.of(contract).isEmpty()) {
+            return false;
+        }
+        MarkParser parser = new MarkParser(contract, List.of(), any -> true);
+        try (OpenForm open = OpenForm.withMarks(archive, version, installed, parser)) {
+            return open.marks().orElseThrow().hasRowForEachFile();
+        }
     }
 
     /** New content reads what its author may see. Restoring gives it no more than that, and no more than the restorer may see. */
@@ -282,7 +301,7 @@ final class SaveForms implements FormCommands {
                     .orElseThrow();
             return new MarkedForm(
                             open.read().folder().resolve(template),
-                            "",
+                            ReportName.of(version),
                             new MarkParser(contract, List.of(), any -> true))
                     .firstInWords()
                     .map(mark -> Message.of("own-form.not-read")

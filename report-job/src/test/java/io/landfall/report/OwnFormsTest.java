@@ -8,6 +8,8 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.author.AuthorRights;
@@ -30,13 +32,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
@@ -82,6 +89,16 @@ class OwnFormsTest {
                 request -> request.with(Argument.UPLOAD, UPLOAD)
                         .with(Argument.TITLE, "{{a.b}}")
                         .with(Argument.SEES, sees));
+    }
+
+    /** As the page uploads it. */
+    private void upload(String name, FormArchive form, Occasion occasion) throws IOException {
+        store(FormStore.uploadPath(UPLOAD), form.zip());
+        change("rig", request -> on(occasion, name, request).with(Argument.UPLOAD, UPLOAD));
+    }
+
+    private static Request on(Occasion occasion, String form, Request request) {
+        return request.with(Argument.FORM, form).with(Argument.SCHEDULE, Json.text(FormSchedule.NONE.on(occasion)));
     }
 
     /** A line with bars is a table. Each character is a run of its own. */
@@ -165,6 +182,104 @@ class OwnFormsTest {
                         "Curve|");
         assertThat(DocumentTexts.xlsx(TestRuns.workbook(report), "Chart data"))
                 .endsWith("0|20.0|5|20.0", "1|22.5|7|22.5", "2|82.5|30|82.5", "3|60.0|20|60.0");
+    }
+
+    private static List<FileRef> twoFlights(TestRuns runs) throws IOException {
+        runs.declare(
+                "{name: t, logicalType: integer}, {name: p, logicalType: number}",
+                "columns: {time: t}, outbox: fileName",
+                "");
+        String rows = "SELECT t::BIGINT AS t, p::DOUBLE AS p FROM (VALUES (0, 1), (1, %d)) r(t, p)";
+        List<FileRef> flights = List.of(
+                runs.seal("Flight 1.zip", "2026-02-03", rows.formatted(7), Map.of()),
+                runs.seal("Flight 1.5.csv.gz", "2026-02-04", rows.formatted(9), Map.of()));
+        runs.commit(1, 1);
+        return flights;
+    }
+
+    private static ReportScope ticked(String command, Optional<String> form, int revision, List<FileRef> files) {
+        Set<String> versions = files.stream().map(FileRef::key).collect(Collectors.toSet());
+        Extent extent = new Extent(Optional.empty(), Optional.empty(), Optional.empty(), revision, versions);
+        return new ReportScope.PeriodReport("rig", extent, command, form);
+    }
+
+    @Test
+    void aFormWithARowForEachFileIsThatOfSeveralRunsAndLeavesTheFormOfEachRun() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        List<FileRef> flights = twoFlights(runs);
+        upload("protocol", word("Peak {{MAX([p])}}"), Occasion.STANDARD);
+        upload("summary", word("{{row number}}|{{each file}}|{{MAX([p])}}"), Occasion.STANDARD);
+        upload("further", word("{{each file}}|{{COUNT()}}"), Occasion.CHANGE);
+
+        Path first = runs.report(new ReportScope.FileReport(flights.get(0)));
+        Path second = runs.report(ticked("one", Optional.empty(), 1, flights.subList(1, 2)));
+        assertThat(first).hasFileName("Flight 1, protocol.docx");
+        assertThat(DocumentTexts.docx(first)).containsExactly("Peak 7");
+        assertThat(second).hasFileName("Flight 1.5, protocol.docx");
+        assertThat(DocumentTexts.docx(second)).containsExactly("Peak 9");
+        for (ReportScope several : List.of(
+                ticked("both", Optional.empty(), 1, flights), new ReportScope.PeriodReport("rig", Extent.ALL, "all"))) {
+            assertThat(DocumentTexts.docx(runs.report(several)))
+                    .containsExactly("1|Flight 1.zip|7", "2|Flight 1.5.csv.gz|9");
+        }
+        assertThat(forms().inForce("rig", "further").orElseThrow().schedule().occasion())
+                .contains(Occasion.TIMES);
+
+        change("rig", request -> on(Occasion.STANDARD, "summary", request));
+        assertThat(forms().replacing("rig")).map(FormVersion::form).containsExactly("summary");
+        assertThat(forms().summaryOf("rig")).isEmpty();
+    }
+
+    @Test
+    void aFormWithoutAnOccasionKeepsItsNamesAndNoUploadTouchesContractsOrRuns() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        List<FileRef> flights = twoFlights(runs);
+        Map<Path, FileTime> before = filesBesideForms();
+
+        upload("rig", word("Peak {{MAX([p])}}"), "rig");
+
+        assertThat(filesBesideForms()).isNotEmpty().isEqualTo(before);
+        assertThat(runs.report(new ReportScope.FileReport(flights.get(0)))).hasFileName("{{a.b}}, Flight 1.zip.docx");
+    }
+
+    private Map<Path, FileTime> filesBesideForms() throws IOException {
+        Map<Path, FileTime> found = new HashMap<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                if (!file.startsWith(folder.resolve("hdfs/forms"))) {
+                    found.put(file, Files.getLastModifiedTime(file));
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void textsThatAreTypedForARunAreInItsFurtherFormsToo() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        List<FileRef> flights = twoFlights(runs);
+        upload("protocol", word("Peak {{MAX([p])}}"), Occasion.STANDARD);
+        upload("act", word("Act: {{conclusion}}"), Occasion.CHANGE);
+        Optional<String> act = Optional.of("act");
+        String id = FormSchedule.COMMAND_PREFIX;
+        assertThat(DocumentTexts.docx(runs.report(ticked(id + 1, act, 1, flights.subList(0, 1)))))
+                .containsExactly("Act: ____________");
+
+        runs.report(new ReportScope.AnnotatedReport(flights.get(0), 2, Map.of("conclusion", "Stop flying"), "typed"));
+
+        Path revised = runs.report(ticked(id + 2, act, 2, flights.subList(0, 1)));
+        assertThat(DocumentTexts.docx(revised)).containsExactly("Act: Stop flying");
+        assertThat(revised).hasFileName("Flight 1, act, revision 2.docx");
+        assertThat(DocumentTexts.docx(runs.report(ticked(id + 3, act, 1, flights.subList(1, 2)))))
+                .containsExactly("Act: ____________");
+        assertThat(DocumentTexts.docx(runs.report(ticked("both", act, 1, flights))))
+                .containsExactly("Act: ____________");
+    }
+
+    private FormStore forms() throws IOException {
+        return new FormStore(new HadoopFiles(
+                TestSpark.SPARK.files(folder.toUri()),
+                new org.apache.hadoop.fs.Path(folder.resolve("hdfs").toUri())));
     }
 
     @Test
@@ -409,9 +524,7 @@ class OwnFormsTest {
                         Map.of("rig", new ContractFolder(folder).of("rig").sha256()),
                         Optional.empty())));
         FormArchive form = word("Peak {{MAX([Rig]![Pressure])}}");
-        FormStore forms = new FormStore(new HadoopFiles(
-                TestSpark.SPARK.files(folder.toUri()),
-                new org.apache.hadoop.fs.Path(folder.resolve("hdfs").toUri())));
+        FormStore forms = forms();
 
         assertThatThrownBy(() -> upload("sales", form, "sales")).hasMessageContaining("1 mistake");
         upload("sales", form, "sales,rig");

@@ -37,15 +37,17 @@ public final class FormRecipients {
 
     /**
      * Those of a report that no chat asked for, without people who may no longer see its dataset. Someone who tries a saved form on the
-     * page sends it to no one.
+     * page sends it to no one. A form that was chosen in place of the standard report goes where that one would.
      */
     public Recipients of(Transaction transaction, EventData.ReportReady report) {
         String command = report.commandId().orElse("");
         if (!command.startsWith(FormSchedule.COMMAND_PREFIX)
                 && !command.startsWith(PeriodCommands.prefix(report.dataset(), Optional.of(report.form())))) {
-            return command.startsWith(WebCommands.ID_PREFIX) && report.file().isEmpty() && !isOfContract(report)
-                    ? new Recipients(false, List.of(), List.of())
-                    : SUBSCRIBERS;
+            boolean isTrial = command.startsWith(WebCommands.ID_PREFIX)
+                    && report.file().isEmpty()
+                    && !isOfContract(report)
+                    && !(hasOccasion(report) && ReportRequests.namesNoForm(transaction, command));
+            return isTrial ? new Recipients(false, List.of(), List.of()) : SUBSCRIBERS;
         }
         return transaction
                 .first(
@@ -62,6 +64,12 @@ public final class FormRecipients {
                                 .toList(),
                         chosen.addresses()))
                 .orElse(SUBSCRIBERS);
+    }
+
+    private boolean hasOccasion(EventData.ReportReady report) {
+        return datasets.forms(report.dataset()).stream()
+                .anyMatch(form -> form.form().equals(report.form())
+                        && form.schedule().occasion().isPresent());
     }
 
     private boolean isOfContract(EventData.ReportReady report) {

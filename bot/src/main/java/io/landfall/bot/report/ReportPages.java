@@ -98,6 +98,11 @@ public final class ReportPages implements WebFeature {
                         only,
                         "hasContract",
                         only.map(Dataset::dataset).flatMap(datasets::contract).isPresent(),
+                        "hasRuns",
+                        only.map(Dataset::dataset)
+                                .flatMap(datasets::contract)
+                                .filter(Datasets::hasRuns)
+                                .isPresent(),
                         "forms",
                         only.map(Dataset::dataset).map(datasets::forms).orElse(List.of()),
                         "next",

@@ -29,11 +29,23 @@ public final class ReportRequests {
             return request.with(Argument.FILES, pattern(report.file().get().name()));
         }
         return report.commandId()
-                .flatMap(id -> transaction.first(
-                        "select arguments from command_record where command_id = ? and arguments <> ''",
-                        row -> read(row.getString(1)).with(Argument.FORM, report.form()),
-                        id))
+                .flatMap(id -> recorded(transaction, id))
+                .map(given -> given.with(Argument.FORM, report.form()))
                 .orElse(request.with(Argument.FROM, report.from()).with(Argument.TO, report.to()));
+    }
+
+    /** Whether a command is known to have left the choice of the form to the dataset. */
+    static boolean namesNoForm(Transaction transaction, String commandId) {
+        return recorded(transaction, commandId)
+                .filter(request -> request.find(Argument.FORM).isEmpty())
+                .isPresent();
+    }
+
+    private static Optional<Request> recorded(Transaction transaction, String commandId) {
+        return transaction.first(
+                "select arguments from command_record where command_id = ? and arguments <> ''",
+                row -> read(row.getString(1)),
+                commandId);
     }
 
     /** A report that is not made yet. */

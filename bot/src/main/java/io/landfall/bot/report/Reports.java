@@ -32,10 +32,12 @@ import java.util.stream.Stream;
 /** The reports that there are, by the events that announce them. */
 public final class Reports implements EventReaction {
 
+    private final Datasets datasets;
     private final Histories histories;
     private volatile Set<Document> gone = Set.of();
 
-    public Reports(Histories histories) {
+    public Reports(Datasets datasets, Histories histories) {
+        this.datasets = datasets;
         this.histories = histories;
     }
 
@@ -154,7 +156,10 @@ public final class Reports implements EventReaction {
                         ReportRequests.of(transaction, report)
                                 .find(Argument.FILES)
                                 .isEmpty(),
-                        Recording.isForm(report.form())));
+                        Recording.isForm(report.form())
+                                || datasets.contract(report.dataset())
+                                        .flatMap(Recording::of)
+                                        .isPresent()));
     }
 
     /** What {@link CheckReports} has found; empty if it does not check that report. */

@@ -3,6 +3,7 @@ package io.landfall.report.job;
 import io.landfall.contract.event.ReportField;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.outbox.Outbox;
@@ -24,7 +25,7 @@ final class FileRevisions {
      */
     static ReportSource next(ReportScope request, ReportSource source, Outbox outbox) throws IOException {
         if (request.onFile().isEmpty()) {
-            return source;
+            return request.isOfOneFile() ? withTextsOfItsFile(source, outbox) : source;
         }
         FileRef file = request.onFile().get();
         if (request instanceof ReportScope.AnnotatedReport annotated) {
@@ -40,6 +41,19 @@ final class FileRevisions {
                 .max(Comparator.comparingInt(record -> record.report().revision()))
                 .map(last ->
                         source.revised(Math.max(file.generation(), last.report().revision() + 1), typed(last, content)))
+                .orElse(source);
+    }
+
+    /** Texts are typed into the report that follows a file's seal. Any other report of that file alone shows them, too. */
+    private static ReportSource withTextsOfItsFile(ReportSource source, Outbox outbox) throws IOException {
+        if (source.sealed().size() != 1) {
+            return source;
+        }
+        LedgerEntry entry = source.sealed().get(0).entry();
+        return outbox.records(entry.file()).stream()
+                .filter(record -> isMadeFrom(record, entry.sha256()))
+                .max(Comparator.comparingInt(record -> record.report().revision()))
+                .map(last -> source.revised(source.extent().revision(), typed(last, entry.sha256())))
                 .orElse(source);
     }
 
@@ -63,10 +77,14 @@ final class FileRevisions {
         return new ReportRefusedException(Message.of("form.newer-revision"));
     }
 
-    private static Map<String, String> typed(ReportRecord record, String sha256) {
-        boolean isSame = record.madeFrom().stream()
+    private static boolean isMadeFrom(ReportRecord record, String sha256) {
+        return record.madeFrom().stream()
                 .flatMap(made -> made.files().stream())
                 .anyMatch(input -> input.sha256().equals(sha256));
+    }
+
+    private static Map<String, String> typed(ReportRecord record, String sha256) {
+        boolean isSame = isMadeFrom(record, sha256);
         return record.report().fields().stream()
                 .filter(field -> isSame && !field.fromFile())
                 .collect(Collectors.toMap(ReportField::name, ReportField::value));

@@ -13,6 +13,7 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.report.ledger.ContractsInForce;
 import io.landfall.report.marks.MarkedForm;
+import io.landfall.report.marks.ReportName;
 import io.landfall.report.plan.PlanQueries;
 import io.landfall.totals.mark.MarkParser;
 import java.io.IOException;
@@ -91,7 +92,7 @@ public final class OpenForm implements AutoCloseable {
         OpenForm form = unpack(new FormArchive(files), version.form());
         try {
             FormFolder asUploaded = form.read();
-            MarkedForm marks = new MarkedForm(asUploaded.folder().resolve(template), version.title(), parser);
+            MarkedForm marks = new MarkedForm(asUploaded.folder().resolve(template), ReportName.of(version), parser);
             form.marks = Optional.of(marks);
             form.marked = Optional.of(marks.over(asUploaded));
         } catch (IOException | RuntimeException e) {

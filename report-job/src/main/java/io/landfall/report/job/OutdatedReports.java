@@ -24,7 +24,8 @@ final class OutdatedReports {
     /** The last change that is known to leave a report as it is, by the report's id. */
     private final Map<String, Long> checked = new ConcurrentHashMap<>();
 
-    List<ReportReady> among(Collection<ReportRecord> records, History history) throws IOException {
+    /** Any form of a dataset that has runs may show their verdicts. */
+    List<ReportReady> among(Collection<ReportRecord> records, History history, boolean hasRuns) throws IOException {
         DatasetState state = history.state();
         List<ReportReady> outdated = new ArrayList<>();
         Map<ReportReady, Outdating> open = new LinkedHashMap<>();
@@ -32,7 +33,7 @@ final class OutdatedReports {
             ReportReady report = record.report();
             ReportBasis basis =
                     ReportBasis.of(Json.mapper().valueToTree(record)).orElse(ReportBasis.ofKeys(Set.of()));
-            Outdating outdating = new Outdating(basis, report.to(), true, Recording.isForm(report.form()));
+            Outdating outdating = new Outdating(basis, report.to(), true, hasRuns || Recording.isForm(report.form()));
             if (basis.change().isPresent()) {
                 checked.putIfAbsent(report.reportId(), basis.change().get());
                 open.put(report, outdating);

@@ -1,6 +1,7 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.History;
@@ -41,6 +42,7 @@ final class PeriodRevisions {
     private final boolean isAutomatic;
     private final boolean isClosed;
     private final boolean isOnChange;
+    private final boolean followsRun;
 
     /**
      * What a revision was made with.
@@ -89,6 +91,7 @@ final class PeriodRevisions {
         this.isAutomatic = request.command().orElse("").startsWith(ReportReady.AUTOMATIC);
         this.isClosed = PeriodCommands.isOfClosedPeriod(request.command());
         this.isOnChange = PeriodCommands.openPeriod(request.command()).isPresent();
+        this.followsRun = request.isOfOneFile() && request.command().orElse("").startsWith(FormSchedule.COMMAND_PREFIX);
     }
 
     /** The id of the last automatic report if no row of some days has changed since. */
@@ -113,10 +116,11 @@ final class PeriodRevisions {
 
     /**
      * What the requested revision is compared with. A draft is compared with nothing, and nothing with a draft.
+     * Nor is the report that follows a run, whose revisions only add typed texts.
      * A closed period has the report of its closing first, and then the last revision if that is another one.
      */
     List<Movements.Since> before(History history, Days days, long change) throws IOException {
-        if (isOnChange) {
+        if (isOnChange || followsRun) {
             return List.of();
         }
         List<Listed> earlier = listed().filter(known -> known.number() < revision && known.change() <= change)

@@ -197,13 +197,16 @@ public final class ReportJob implements AutoCloseable {
         return new Basis(earlier.contract(original.get().contract()), form, saved, Optional.of(earlier), original);
     }
 
-    /** An uploaded protocol is that of one run; several runs keep their summary. */
+    /** An uploaded protocol is that of one run; several runs have a form of their own. */
     private String formOf(ReportScope request, DatasetContract contract) throws IOException {
         ReportBinding binding = contract.report().orElse(USUAL);
-        boolean isSummary =
-                Recording.of(contract).isPresent() && binding.period().isPresent() && !request.isOfOneFile();
-        Optional<FormVersion> own = isSummary ? Optional.empty() : savedForms().reportOf(contract.dataset());
+        boolean isOfRuns = Recording.of(contract).isPresent() && !request.isOfOneFile();
+        Optional<FormVersion> summary = isOfRuns ? savedForms().summaryOf(contract.dataset()) : Optional.empty();
+        Optional<FormVersion> own = isOfRuns && binding.period().isPresent()
+                ? Optional.empty()
+                : savedForms().reportOf(contract.dataset());
         return request.form()
+                .or(() -> summary.map(FormVersion::form))
                 .or(() -> own.map(FormVersion::form))
                 .or(() -> binding.period().filter(any -> request.onFile().isEmpty()))
                 .orElse(binding.form());
@@ -305,7 +308,8 @@ public final class ReportJob implements AutoCloseable {
     /** The automatic reports of a dataset whose rows have changed. */
     public List<ReportReady> outdated(String dataset) throws IOException {
         Collection<ReportRecord> records = outbox.automatic(dataset);
-        return followed(dataset).read(history -> outdated.among(records, history));
+        boolean hasRuns = Recording.of(contracts.of(dataset)).isPresent();
+        return followed(dataset).read(history -> outdated.among(records, history, hasRuns));
     }
 
     /** The outcome of a request that was rejected. */

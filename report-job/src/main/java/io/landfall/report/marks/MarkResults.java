@@ -82,12 +82,14 @@ final class MarkResults {
     private record Line(
             MarkValues files, Map<MarkWord, Object> limit, Map<String, String> keys, Map<String, Value> figures) {}
 
-    void add(String title, List<MarkTable> tables) {
+    void add(ReportName name, List<MarkTable> tables) {
         boolean isRecording = Recording.of(source.contract()).isPresent();
         MarkWord subject =
                 values.files().size() == 1 && source.extent().files().isPresent() ? MarkWord.FILE : MarkWord.PERIOD;
-        String whole = title
-                + values.of(new FormMark.Fact(subject)).map(name -> ", " + name).orElse("");
+        String whole = values.of(new FormMark.Fact(subject))
+                .map(String::valueOf)
+                .map(text -> isRecording && subject == MarkWord.FILE ? name.ofRun(text) : name.about(text))
+                .orElse(name.title());
         Map<MarkTable, List<Line>> lines = new LinkedHashMap<>();
         tables.forEach(table -> lines.put(table, lines(table)));
         lines.forEach((table, own) -> add(whole, table, own));

@@ -15,6 +15,7 @@ import io.landfall.report.template.Mark;
 import io.landfall.report.template.TemplateCheck;
 import io.landfall.report.template.TemplateText;
 import io.landfall.report.template.WordTexts;
+import io.landfall.totals.figure.FigureTable;
 import io.landfall.totals.mark.FormMark;
 import io.landfall.totals.mark.MarkList;
 import io.landfall.totals.mark.MarkParser;
@@ -40,7 +41,7 @@ public final class MarkedForm {
     private static final Pattern CYRILLIC = Pattern.compile("\\p{IsCyrillic}");
     private static final Pattern LATIN = Pattern.compile("\\p{IsLatin}");
 
-    private final String title;
+    private final ReportName reportName;
     private final MarkParser parser;
     private final boolean isWorkbook;
     private List<WrittenMark> marks = List.of();
@@ -48,8 +49,8 @@ public final class MarkedForm {
     private String language = "";
 
     /** Reads a temporary copy of a template, and puts placeholders in the place of its marks. */
-    public MarkedForm(Path template, String title, MarkParser parser) throws IOException {
-        this.title = title;
+    public MarkedForm(Path template, ReportName reportName, MarkParser parser) throws IOException {
+        this.reportName = reportName;
         this.parser = parser;
         this.isWorkbook = template.toString().endsWith(".xlsx");
         if (isWorkbook) {
@@ -92,6 +93,11 @@ public final class MarkedForm {
                 .filter(mark -> mark.meaning().isPresent())
                 .map(WrittenMark::text)
                 .findFirst();
+    }
+
+    /** Whether a row is repeated with {@code each file}. */
+    public boolean hasRowForEachFile() {
+        return tables.stream().anyMatch(table -> table.groups().contains(FigureTable.FILE));
     }
 
     /** Where its figures read another column than they name. */
@@ -208,10 +214,11 @@ public final class MarkedForm {
     public void addResults(ReportSource source, FormQueries queries) {
         List<Message> mistakes = mistakes(queries, Map.of());
         if (!mistakes.isEmpty()) {
-            throw new ReportRefusedException(
-                    Message.of("own-form.outdated").with("title", title).with("mistakes", mistakes));
+            throw new ReportRefusedException(Message.of("own-form.outdated")
+                    .with("title", reportName.title())
+                    .with("mistakes", mistakes));
         }
-        new MarkResults(source, queries, this::isWholeCell).add(title, tables);
+        new MarkResults(source, queries, this::isWholeCell).add(reportName, tables);
         Map<String, FormMark.Chart> charts = new LinkedHashMap<>();
         marks.forEach(mark -> mark.as(FormMark.Chart.class).forEach(chart -> charts.put(mark.name(), chart)));
         new ChannelCharts(source, queries).add(charts);

@@ -98,8 +98,8 @@ final class AutomaticReports {
         ask(transaction, contract, "delivery " + delivery.from(), days, now);
     }
 
-    /** Asks for a saved form's report of one run, once. */
-    void run(Transaction transaction, FormVersion form, Version run, Instant now) {
+    /** Asks for a revision of a saved form's report of one run, once. */
+    void run(Transaction transaction, FormVersion form, Version run, int revision, Instant now) {
         FormRecipients.keep(transaction, form);
         Request request = Verb.REPORT
                 .with(Argument.DATASET, form.dataset())
@@ -107,6 +107,10 @@ final class AutomaticReports {
                 .with(Argument.FILES, ReportRequests.pattern(run.name()))
                 .with(Argument.VERSIONS, run.id());
         String occasion = form.form() + "/" + run.stored().file().key();
+        if (revision > 1) {
+            request = request.with(Argument.REVISION, revision);
+            occasion += "/" + revision;
+        }
         publish(
                 transaction,
                 FormSchedule.COMMAND_PREFIX + FileRef.idOf(form.dataset(), occasion),

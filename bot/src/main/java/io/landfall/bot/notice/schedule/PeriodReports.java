@@ -250,7 +250,7 @@ public final class PeriodReports {
             List<Version> runs = histories.read(dataset, periods::files).orElseThrow();
             database.change(transaction -> {
                 keep(transaction, prefix, Long.toString(newest), now);
-                runs.forEach(run -> reports.run(transaction, form.get(), run, now));
+                runs.forEach(run -> reports.run(transaction, form.get(), run, 1, now));
             });
             return;
         }

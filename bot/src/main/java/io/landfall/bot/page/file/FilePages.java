@@ -11,6 +11,7 @@ import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.report.Reports;
+import io.landfall.bot.report.Standing;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;
@@ -28,6 +29,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
@@ -204,6 +206,9 @@ public final class FilePages implements WebFeature {
         Optional<FileView> successor = generations.stream()
                 .filter(other -> other.file().generation() == state.next())
                 .findFirst();
+        List<Standing> made = database.inTransaction(transaction -> reports.standings(
+                transaction,
+                reports.of(transaction, FileView.of(state, datasets).stored())));
         Pages.show(
                 context,
                 "file",
@@ -229,11 +234,8 @@ public final class FilePages implements WebFeature {
                         state.needsConfirmation()
                                 ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))
                                 : 0L,
-                        "hasPeriodReports",
-                        datasets.contract(file.dataset())
-                                .flatMap(DatasetContract::report)
-                                .filter(report -> report.when().onChange())
-                                .isPresent(),
+                        "offersReport",
+                        offersReport(file.dataset(), made),
                         "successor",
                         successor,
                         "file",
@@ -241,11 +243,25 @@ public final class FilePages implements WebFeature {
                         "generations",
                         generations,
                         "reports",
-                        database.inTransaction(transaction -> reports.standings(
-                                transaction,
-                                reports.of(
-                                        transaction,
-                                        FileView.of(state, datasets).stored())))));
+                        made));
+    }
+
+    /** A file lacks its report if only periods get one, or if the form of each run was uploaded after it. */
+    private boolean offersReport(String dataset, List<Standing> made) {
+        Optional<DatasetContract> contract = datasets.contract(dataset);
+        if (contract.filter(Datasets::hasRuns).isPresent()) {
+            boolean hasNewerForm = datasets.forms(dataset).stream()
+                    .filter(form -> form.schedule().follows(Occasion.STANDARD))
+                    .anyMatch(form ->
+                            made.stream().noneMatch(report -> report.made().at().isAfter(form.at())));
+            if (hasNewerForm) {
+                return true;
+            }
+        }
+        return made.isEmpty()
+                && contract.flatMap(DatasetContract::report)
+                        .filter(report -> report.when().onChange())
+                        .isPresent();
     }
 
     private CheckList checks(FileState file) {

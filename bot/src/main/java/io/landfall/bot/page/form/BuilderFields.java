@@ -24,6 +24,7 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -166,10 +167,10 @@ record BuilderFields(Map<String, List<String>> values, Texts texts) {
         Optional<Occasion> occasion = times.occasion()
                 .or(() -> find(
                         "place",
-                        ScheduleFields.ADDED + "|" + ScheduleFields.STANDARD,
-                        place -> place.equals(ScheduleFields.STANDARD) ? Occasion.STANDARD : Occasion.TIMES))
+                        String.join("|", ScheduleFields.PLACES.keySet()),
+                        place -> Objects.requireNonNull(ScheduleFields.PLACES.get(place))))
                 .or(() -> saved.flatMap(form -> form.schedule().occasion())
-                        .map(earlier -> earlier == Occasion.STANDARD ? earlier : Occasion.TIMES));
+                        .map(earlier -> ScheduleFields.PLACES.containsValue(earlier) ? earlier : Occasion.TIMES));
         return new FormSchedule(
                 period(),
                 times.cron(),

@@ -104,8 +104,8 @@ public final class BuilderPages implements WebFeature {
                         "hasNewSettings",
                         context.queryParam("saved") != null,
                         "isReport",
-                        saved.isPresent()
-                                && forms.store().reportOf(contract.dataset()).equals(saved),
+                        saved.filter(forms.store().replacing(contract.dataset())::contains)
+                                .isPresent(),
                         "view",
                         new BuilderView(
                                 offers(context, contract),

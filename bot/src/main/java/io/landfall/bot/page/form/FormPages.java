@@ -105,8 +105,8 @@ public final class FormPages implements WebFeature {
                         contract,
                         "installed",
                         installed,
-                        "report",
-                        forms.store().reportOf(contract.dataset()),
+                        "replacing",
+                        forms.store().replacing(contract.dataset()),
                         "foreign",
                         foreign(context),
                         "unused",
@@ -180,11 +180,12 @@ public final class FormPages implements WebFeature {
             commands.permit(context, Role.ADMIN, "form with queries " + context.pathParam("dataset"));
         }
         String place = Objects.requireNonNullElse(context.queryParam("place"), "");
-        if (place.equals(ScheduleFields.STANDARD)) {
+        List<String> places = ScheduleFields.placesOfUpload(Datasets.hasRuns(forms.contract(context)));
+        // A corrected file keeps its occasion, unless the person has chosen the other place.
+        if (places.contains(place) && (known.isEmpty() || !place.equals(places.get(0)))) {
             FormSchedule schedule = known.map(FormVersion::schedule).orElse(FormSchedule.NONE);
-            request = request.with(Argument.SCHEDULE, Json.text(schedule.on(Occasion.STANDARD)));
-        } else if (place.equals(ScheduleFields.ADDED) && known.isEmpty()) { // a corrected file keeps its occasion
-            request = request.with(Argument.SCHEDULE, Json.text(FormSchedule.NONE.on(Occasion.CHANGE)));
+            Occasion occasion = place.equals(ScheduleFields.STANDARD) ? Occasion.STANDARD : Occasion.CHANGE;
+            request = request.with(Argument.SCHEDULE, Json.text(schedule.on(occasion)));
         }
         String id = FormRoutes.newId();
         hdfs.writeNew(FormStore.uploadPath(id), archive.zip());

@@ -13,12 +13,14 @@ import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.CalendarPeriod.Length;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.UnitRef;
@@ -155,8 +157,10 @@ public final class MarkPages implements WebFeature {
                         "newest",
                         newest,
                         "isReport",
-                        forms.store().reportOf(contract.dataset()).equals(Optional.of(form)),
+                        forms.store().replacing(contract.dataset()).contains(form),
                         "example",
-                        example(contract)));
+                        form.schedule().follows(Occasion.SUMMARY)
+                                ? new FormExample(Optional.empty(), Days.ALL)
+                                : example(contract)));
     }
 }

@@ -32,9 +32,34 @@ public record ScheduleFields(String every, int day, int weekday, LocalTime time)
     /** The place of one that replaces the contract's form. */
     public static final String STANDARD = "standard";
 
+    /** The place of one that replaces the contract's form for several runs. */
+    public static final String SUMMARY = "summary";
+
+    /** What each place means for a form that follows neither files nor closing. */
+    static final Map<String, Occasion> PLACES =
+            Map.of(ADDED, Occasion.TIMES, STANDARD, Occasion.STANDARD, SUMMARY, Occasion.SUMMARY);
+
     private static final Map<String, Occasion> OCCASIONS =
             Map.of("change", Occasion.CHANGE, "closing", Occasion.CLOSING);
     private static final Pattern CRON = Pattern.compile("(\\d+) (\\d+) (\\d+|\\*) (\\*|1|1,4,7,10) ([1-7*])");
+
+    /** The places that an upload can get, the usual one first. A lab wants its protocol of a run, and no second report beside it. */
+    public static List<String> placesOfUpload(boolean hasRuns) {
+        return hasRuns ? List.of(STANDARD, ADDED) : List.of(ADDED, STANDARD);
+    }
+
+    /** The place of a form that replaces a standard one. */
+    public static String placeOf(FormSchedule schedule) {
+        return schedule.follows(Occasion.SUMMARY) ? SUMMARY : STANDARD;
+    }
+
+    /** Says which reports such a form gives. */
+    public static String describePlace(FormSchedule schedule, boolean hasRuns, Texts texts) {
+        if (schedule.follows(Occasion.SUMMARY)) {
+            return texts.get("forms.is-summary");
+        }
+        return hasRuns ? texts.get("forms.is-protocol") : texts.get("forms.is-report");
+    }
 
     /** Those of a saved schedule. */
     public static ScheduleFields of(FormSchedule schedule) {

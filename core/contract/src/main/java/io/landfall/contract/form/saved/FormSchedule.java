@@ -31,6 +31,8 @@ public record FormSchedule(
     public enum Occasion {
         /** A file with only marks takes the place of the contract's form, and so its occasions. */
         STANDARD,
+        /** The same for the reports of several runs of a recording, which a form of {@link #STANDARD} leaves as they are. */
+        SUMMARY,
         /** Each run of a recording. For a table, each changed period, and all that {@link #CLOSING} has. */
         CHANGE,
         /** The closing of a period, and each change of it that is accepted. */
@@ -42,6 +44,14 @@ public record FormSchedule(
     /** The same with another occasion. */
     public FormSchedule on(Occasion other) {
         return new FormSchedule(period, cron, zone, recipients, Optional.of(other));
+    }
+
+    /** The same for a file with a row for each run, which must not be filled for each run alone. */
+    public FormSchedule forSeveralRuns() {
+        if (follows(Occasion.STANDARD)) {
+            return on(Occasion.SUMMARY);
+        }
+        return follows(Occasion.CHANGE) ? on(Occasion.TIMES) : this;
     }
 
     /** Whether this occasion was chosen. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the saved forms. They are one numbered log of versions, which only the report service appends to, and an archive for each
@@ -79,11 +80,26 @@ public final class FormStore {
 
     /** The form that takes the place of the contract's: of those with only marks and no occasion of their own, the one that was uploaded, restored or chosen last. */
     public Optional<FormVersion> reportOf(String dataset) throws IOException {
+        return chosenLast(dataset, Occasion.STANDARD);
+    }
+
+    /** The same for the reports of several runs. */
+    public Optional<FormVersion> summaryOf(String dataset) throws IOException {
+        return chosenLast(dataset, Occasion.SUMMARY);
+    }
+
+    /** Those of these two that there are. */
+    public List<FormVersion> replacing(String dataset) throws IOException {
+        return Stream.concat(reportOf(dataset).stream(), summaryOf(dataset).stream())
+                .toList();
+    }
+
+    private Optional<FormVersion> chosenLast(String dataset, Occasion place) throws IOException {
         Map<String, FormVersion> forms = new LinkedHashMap<>();
         for (FormVersion version : log()) {
             if (version.dataset().equals(dataset)) {
                 if (version.step() != FormVersion.Step.SCHEDULED
-                        || version.schedule().follows(Occasion.STANDARD)) {
+                        || version.schedule().follows(place)) {
                     forms.remove(version.form());
                 }
                 forms.put(version.form(), version);
@@ -91,7 +107,7 @@ public final class FormStore {
         }
         return forms.values().stream()
                 .filter(version -> version.exists() && version.hasOnlyMarks())
-                .filter(version -> version.schedule().occasion().orElse(Occasion.STANDARD) == Occasion.STANDARD)
+                .filter(version -> version.schedule().occasion().orElse(Occasion.STANDARD) == place)
                 .reduce((older, newer) -> newer);
     }
 

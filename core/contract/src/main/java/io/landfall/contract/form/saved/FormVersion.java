@@ -71,6 +71,25 @@ public record FormVersion(
                 Optional.empty());
     }
 
+    /** The same with another schedule. */
+    public FormVersion with(FormSchedule other) {
+        return new FormVersion(
+                dataset,
+                form,
+                number,
+                step,
+                title,
+                archive,
+                files,
+                plan,
+                hasOwnTemplate,
+                other,
+                command,
+                requestedBy,
+                at,
+                sees);
+    }
+
     /** Whether it is a Word or Excel file alone, with marks in people's words. */
     public boolean hasOnlyMarks() {
         return plan.isEmpty() && files.stream().allMatch(FormArchive::isTemplate);
