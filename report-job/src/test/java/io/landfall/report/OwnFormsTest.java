@@ -315,6 +315,92 @@ class OwnFormsTest {
                 .containsExactly("Mean, bar|at most 0.5 * [rated] = 20|–", "21.5");
     }
 
+    /** Its phases are not in the order of their names, and p has its highest value twice. */
+    private static FileRef cycle(TestRuns runs) throws IOException {
+        runs.declare(
+                """
+                {name: t, logicalType: time}, {name: mode, logicalType: string}, {name: speed, logicalType: number},
+                {name: p, logicalType: number}""",
+                "columns: {time: t, phase: mode}",
+                "{property: landfall.limits, value: [{column: p, atMost: 80}]}");
+        return runs.seal(
+                "a.csv",
+                "2026-02-03",
+                """
+                SELECT TIME '10:47:40.26' + to_seconds(s) AS t, mode, speed::DOUBLE AS speed, p::DOUBLE AS p
+                FROM (VALUES (0, 'warm', 1, 10), (1, 'warm', 2, 20), (2, 'load', 3, 70.449), (3, 'load', 4, 50),
+                             (4, 'load', 5, 70.449), (5, 'cool', 6, 30)) r(s, mode, speed, p)""",
+                Map.of(ResultTable.LIMITS, """
+                        (number, column_name, at_most, verdict, worst, worst_row) VALUES (1, 'p', 80, 'pass', 70.449, 3)"""),
+                new RunVerdict(Verdict.PASS, 0, Message.NONE).note());
+    }
+
+    @Test
+    void aRussianProtocolHasItsPhasesInOrderAndItsOwnFormats() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        FileRef file = cycle(runs);
+        upload(
+                "rig",
+                word(
+                        "Оценка: {{оценка}}.{{причины}}",
+                        "{{предел время [p]}}|{{ТЕКСТ(предел время [p]; «ЧЧ:ММ:СС»)}}|{{ТЕКСТ(предел измерено [p]; „0,0“)}}",
+                        "{{номер строки}}|{{каждое [mode]}}|{{ТЕКСТ(МАКС([p]) / 4; \"0,00\")}}"),
+                "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .containsExactly(
+                        "Оценка: пройдено.", "10:47:42,26|10:47:42|70,4", "1|warm|5,00", "2|load|17,61", "3|cool|7,50");
+    }
+
+    @Test
+    void aChartShowsAPhaseOrTheSecondsAroundAnEvent() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        FileRef file = cycle(runs);
+        upload(
+                "rig",
+                word(
+                        "{{chart [p]; right [speed]; 1 s around MAX([p])}}",
+                        "{{график [p]; 0,5 с до и 2 с после [speed] > 3,5}}",
+                        "{{chart [p] against [speed]; \"Load\"}}",
+                        "{{chart [p]; 2 s after MIN([p]; \"load\")}}",
+                        "Never: {{chart [p]; 1 s around [speed] > 9}}"),
+                "rig");
+
+        Path report = runs.report(new ReportScope.FileReport(file));
+
+        assertThat(DocumentTexts.xlsx(TestRuns.workbook(report), "Chart data"))
+                .endsWith(
+                        "-1|20.0|-1|2.0|0|50.0|3|70.449|0|50.0",
+                        "0|70.449|0|3.0|1|70.449|4|50.0|1|70.449",
+                        "1|50.0|1|4.0|2|30.0|5|70.449|2|30.0")
+                .anyMatch(line -> line.startsWith("Time, s (0 is 10:47:42.26)|p|"));
+        assertThat(DocumentTexts.docx(report))
+                .endsWith("chart [p]; 1 s around [speed] > 9: the event or phase does not occur in a.csv.");
+    }
+
+    @Test
+    void aWrongChartOrFormatSaysWhatIsRight() throws IOException {
+        cycle(new TestRuns(folder));
+        FormArchive form = word(
+                "{{chart [p]; \"load\"; 2 s around MAX([p])}}",
+                "{{chart [p]; 2 s around AVERAGE([p])}}",
+                "{{TEXT(MAX([p]); \"0.0 bar\")}}",
+                "{{TEXT(MAX([p]); \"0.0\") & \" bar\"}}");
+
+        assertThatThrownBy(() -> upload("rig", form, "rig")).hasMessageContaining("4 mistakes");
+
+        assertThat(Json.read(Files.readAllBytes(folder.resolve("hdfs/" + FormMistakes.path("rig"))), FormMistakes.class)
+                        .mistakes())
+                .map(Message::english)
+                .zipSatisfy(
+                        List.of(
+                                "either a phase or a span",
+                                "The event of a chart",
+                                "not a known format",
+                                "a whole mark"),
+                        (mistake, reason) -> assertThat(mistake).contains(reason));
+    }
+
     @Test
     void namesAllMistakesWithTheirPlacesAndTheNearestRightMarks() throws IOException {
         run(new TestRuns(folder));

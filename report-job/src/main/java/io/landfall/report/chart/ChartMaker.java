@@ -269,7 +269,8 @@ public final class ChartMaker {
                 : Optional.empty();
     }
 
-    private static double millis(@Nullable Object time) {
+    /** The horizontal value of a time; not a number if there is none. */
+    public static double millis(@Nullable Object time) {
         if (time instanceof Instant instant) {
             return instant.getEpochSecond() * 1e3 + instant.getNano() / 1e6;
         }

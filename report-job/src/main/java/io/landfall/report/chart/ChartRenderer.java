@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.jfree.chart.JFreeChart;
-import org.jfree.chart.annotations.XYTextAnnotation;
 import org.jfree.chart.annotations.XYTitleAnnotation;
 import org.jfree.chart.axis.Axis;
 import org.jfree.chart.axis.CategoryAxis;
@@ -75,7 +74,10 @@ final class ChartRenderer {
     static final double POINTS_A_LETTER = 4.5;
     private static final Color INK = new Color(0x30363C);
     private static final Color GRID = new Color(0xDDE1E5);
-    private static final Color[] SHADES = {new Color(0xF1F4F7), new Color(0xE4EAF0)};
+
+    /** Translucent, since bands are drawn over the grid. */
+    private static final Color[] SHADES = {new Color(0x145B7FA3, true), new Color(0x2A5B7FA3, true)};
+
     private static final Ellipse2D DOT = new Ellipse2D.Double(-1.5, -1.5, 3, 3);
     private static final Font SMALL = Typeface.REGULAR.font(7);
     private static final Font USUAL = Typeface.REGULAR.font(8);
@@ -99,7 +101,9 @@ final class ChartRenderer {
         } else {
             List<TimeChart> times = charts.stream().map(TimeChart.class::cast).toList();
             plot = times(times);
-            hasLegend = times.stream().anyMatch(chart -> chart.traces().size() > 1);
+            hasLegend = times.stream()
+                    .anyMatch(
+                            chart -> chart.traces().size() > 1 || chart.right().isPresent());
         }
         plot.setOutlineVisible(false);
         JFreeChart drawing = new JFreeChart(null, null, plot, hasLegend);
@@ -169,6 +173,37 @@ final class ChartRenderer {
     }
 
     private XYPlot panel(TimeChart chart, boolean isFirst, double span) {
+        XYPlot plot = new XYPlot();
+        PointLabels labels = new PointLabels();
+        for (int axis = 0; axis < chart.axes().size(); axis++) {
+            addAxis(plot, axis, chart, labels);
+        }
+        plot.addAnnotation(labels);
+        plot.setDomainZeroBaselineVisible(chart.clock() == Clock.SECONDS); // the event of a span
+        plot.setDomainZeroBaselinePaint(Color.GRAY);
+        plot.setBackgroundPaint(Color.WHITE);
+        plot.setOutlinePaint(GRID);
+        plot.setRangeGridlinePaint(GRID);
+        plot.setDomainGridlinePaint(GRID);
+        int shade = 0;
+        for (Band band : chart.bands()) {
+            IntervalMarker marker = new IntervalMarker(band.from(), band.to(), SHADES[shade++ % SHADES.length]);
+            if (isFirst
+                    && (band.to() - band.from()) / span * width > band.name().length() * POINTS_A_LETTER) {
+                marker.setLabel(band.name());
+                marker.setLabelFont(SMALL);
+                marker.setLabelPaint(INK);
+                marker.setLabelBackgroundColor(new Color(0, true));
+                marker.setLabelAnchor(RectangleAnchor.TOP);
+                marker.setLabelTextAnchor(TextAnchor.TOP_CENTER);
+            }
+            plot.addDomainMarker(marker, Layer.BACKGROUND);
+        }
+        return plot;
+    }
+
+    private void addAxis(XYPlot plot, int axis, TimeChart whole, PointLabels labels) {
+        TimeChart chart = whole.axes().get(axis);
         DefaultXYDataset lines = new DefaultXYDataset();
         XYLineAndShapeRenderer renderer = new LinesAndDots();
         for (int i = 0; i < chart.traces().size(); i++) {
@@ -191,36 +226,40 @@ final class ChartRenderer {
         if (range.getMin() == range.getMax()) { // or all labels of the axis would be the same
             values.setAutoRangeMinimumSize(Math.max(2, Math.abs(range.getMax()) / 10));
         }
-        XYPlot plot = new XYPlot(lines, null, values, renderer);
-        plot.setBackgroundPaint(Color.WHITE);
-        plot.setOutlinePaint(GRID);
-        plot.setRangeGridlinePaint(GRID);
-        plot.setDomainGridlinePaint(GRID);
-        int shade = 0;
-        for (Band band : chart.bands()) {
-            IntervalMarker marker = new IntervalMarker(band.from(), band.to(), SHADES[shade++ % SHADES.length]);
-            if (isFirst
-                    && (band.to() - band.from()) / span * width > band.name().length() * POINTS_A_LETTER) {
-                marker.setLabel(band.name());
-                marker.setLabelFont(SMALL);
-                marker.setLabelPaint(INK);
-                marker.setLabelBackgroundColor(new Color(0, true));
-                marker.setLabelAnchor(RectangleAnchor.TOP);
-                marker.setLabelTextAnchor(TextAnchor.TOP_CENTER);
-            }
-            plot.addDomainMarker(marker, Layer.BACKGROUND);
+        Color limitColor = LimitLines.ALARM;
+        if (whole.right().isPresent() && chart.traces().size() == 1) {
+            values.setLabelPaint(chart.traces().get(0).tone().color());
+            values.setTickLabelPaint(values.getLabelPaint());
+            limitColor = chart.traces().get(0).tone().color();
         }
-        if (!chart.limits().isEmpty()) {
-            LimitLines.addTo(plot, chart);
-            values.setUpperMargin(0.15);
-        }
+        plot.setRangeAxis(axis, values);
+        addLayer(plot, axis, lines, renderer);
         if (chart.marksExtremes()) {
-            markExtremes(chart, plot);
+            markExtremes(
+                    plot,
+                    axis,
+                    chart,
+                    labels,
+                    whole.right().isPresent() || chart.traces().size() > 1);
             values.setUpperMargin(chart.bands().isEmpty() ? 0.25 : 0.35);
             values.setLowerMargin(0.15);
             values.setAutoRangeStickyZero(false); // room for the label below a minimum of 0
         }
-        return plot;
+        if (!chart.limits().isEmpty()) {
+            LimitLines.addTo(plot, axis, chart, limitColor, labels);
+            values.setUpperMargin(Math.max(0.15, values.getUpperMargin()));
+        }
+        if (axis > 0) { // or its highest value would seem to touch the limit of the first axis
+            values.setUpperMargin(2 * values.getUpperMargin());
+        }
+    }
+
+    /** Adds lines or dots to a vertical axis. */
+    static void addLayer(XYPlot plot, int axis, DefaultXYDataset points, XYLineAndShapeRenderer renderer) {
+        int layer = plot.getDataset() == null ? 0 : plot.getDatasetCount();
+        plot.mapDatasetToRangeAxis(layer, axis);
+        plot.setDataset(layer, points);
+        plot.setRenderer(layer, renderer);
     }
 
     private static XYTitleAnnotation title(String text, double top) {
@@ -230,16 +269,9 @@ final class ChartRenderer {
     }
 
     /** A dot and its value at the highest and the lowest point of each line. */
-    private void markExtremes(TimeChart chart, XYPlot plot) {
+    private void markExtremes(XYPlot plot, int axis, TimeChart chart, PointLabels labels, boolean hasColors) {
         DefaultXYDataset dots = new DefaultXYDataset();
         XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(false, true);
-
-        // Labels extend towards the middle: one that is cut at the edge would read as another number.
-        DoubleSummaryStatistics times = chart.traces().stream()
-                .flatMap(trace -> trace.points().stream())
-                .mapToDouble(Point::x)
-                .summaryStatistics();
-        double middle = (times.getMin() + times.getMax()) / 2;
         for (int i = 0; i < chart.traces().size(); i++) {
             List<Point> points = chart.traces().get(i).points().stream()
                     .filter(point -> !Double.isNaN(point.y()))
@@ -254,17 +286,11 @@ final class ChartRenderer {
             renderer.setSeriesPaint(i, chart.traces().get(i).tone().color());
             renderer.setSeriesShape(i, DOT);
             renderer.setSeriesVisibleInLegend(i, false);
-            highest.ifPresent(point -> plot.addAnnotation(label(
-                    extreme(point.y(), chart),
-                    point,
-                    point.x() > middle ? TextAnchor.BOTTOM_RIGHT : TextAnchor.BOTTOM_LEFT)));
-            lowest.ifPresent(point -> plot.addAnnotation(label(
-                    extreme(point.y(), chart),
-                    point,
-                    point.x() > middle ? TextAnchor.TOP_RIGHT : TextAnchor.TOP_LEFT)));
+            Color color = hasColors ? chart.traces().get(i).tone().color() : INK;
+            highest.ifPresent(point -> labels.add(extreme(point.y(), chart), point, axis, true, color));
+            lowest.ifPresent(point -> labels.add(extreme(point.y(), chart), point, axis, false, color));
         }
-        plot.setDataset(1, dots);
-        plot.setRenderer(1, renderer);
+        addLayer(plot, axis, dots, renderer);
     }
 
     /** As tables write it: all digits of a measured value, and at least four of a computed one. */
@@ -285,14 +311,6 @@ final class ChartRenderer {
             return number.format(exact.setScale(digits, RoundingMode.HALF_UP));
         }
         return number.format(exact);
-    }
-
-    private static XYTextAnnotation label(String text, Point point, TextAnchor anchor) {
-        XYTextAnnotation label = new XYTextAnnotation(" " + text + " ", point.x(), point.y());
-        label.setFont(SMALL);
-        label.setPaint(INK);
-        label.setTextAnchor(anchor);
-        return label;
     }
 
     private Plot categories(CategoryChart chart) {

@@ -13,7 +13,7 @@ final class LinesAndDots extends XYLineAndShapeRenderer {
 
     @Override
     public boolean getItemShapeVisible(int series, int item) {
-        XYDataset points = getPlot().getDataset();
+        XYDataset points = getPlot().getDataset(getPlot().getIndexOf(this));
         return (item == 0 || Double.isNaN(points.getYValue(series, item - 1)))
                 && (item + 1 >= points.getItemCount(series) || Double.isNaN(points.getYValue(series, item + 1)));
     }

@@ -1,7 +1,9 @@
 package io.landfall.report.document;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * A line chart over time.
@@ -15,6 +17,7 @@ import java.util.OptionalInt;
  * @param limits lines across
  * @param marksExtremes whether the highest and lowest value of each line are marked
  * @param digits the decimals of these marks; empty: as many as a value needs
+ * @param right what is drawn on a second axis
  */
 public record TimeChart(
         String title,
@@ -25,8 +28,34 @@ public record TimeChart(
         List<Band> bands,
         List<Limit> limits,
         boolean marksExtremes,
-        OptionalInt digits)
+        OptionalInt digits,
+        Optional<TimeChart> right)
         implements Chart {
+
+    /** A chart with one vertical axis. */
+    public TimeChart(
+            String title,
+            String xTitle,
+            String yTitle,
+            Clock clock,
+            List<Trace> traces,
+            List<Band> bands,
+            List<Limit> limits,
+            boolean marksExtremes,
+            OptionalInt digits) {
+        this(title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, Optional.empty());
+    }
+
+    /** The same with the lines and limits of another chart on a second axis. */
+    public TimeChart with(TimeChart second) {
+        return new TimeChart(
+                title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, Optional.of(second));
+    }
+
+    /** This chart, and that of its second axis. */
+    public List<TimeChart> axes() {
+        return Stream.concat(Stream.of(this), right.stream()).toList();
+    }
 
     /** What the horizontal values, which are milliseconds, count from. */
     public enum Clock {
@@ -83,7 +112,10 @@ public record TimeChart(
 
     @Override
     public boolean isEmpty() {
-        return traces.stream().flatMap(trace -> trace.points().stream()).allMatch(point -> Double.isNaN(point.y()));
+        return axes().stream()
+                .flatMap(axis -> axis.traces().stream())
+                .flatMap(trace -> trace.points().stream())
+                .allMatch(point -> Double.isNaN(point.y()));
     }
 
     /** Cleans the texts and copies the lists. */

@@ -1,6 +1,7 @@
 package io.landfall.report.marks;
 
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
@@ -8,6 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.query.ChannelPoints;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.source.ReportSource;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -128,7 +131,9 @@ final class MarkResults {
         List<Row> rows = new ArrayList<>();
         for (Line line : lines) {
             Stream<?> cells = table.marks().stream()
-                    .map(mark -> value(mark, line, rows.size() + 1).orElse(null));
+                    .map(mark -> value(mark, line, rows.size() + 1)
+                            .map(value -> formatted(mark, value))
+                            .orElse(null));
             rows.add(RowFactory.create(Stream.concat(Stream.of(title), cells).toArray()));
         }
         queries.add(new ResultTable(
@@ -170,12 +175,55 @@ final class MarkResults {
                     keys,
                     paired(figures.keySet(), line.values())));
         }
+        Recording.of(source.contract()).ifPresent(run -> orderPhases(run, groups, lines));
         if (groups.get(0).equals(FigureTable.FILE)) { // their keys are hashes
             List<String> order =
                     values.files().stream().map(file -> file.file().key()).toList();
             lines.sort(Comparator.comparingInt(line -> order.indexOf(line.keys().get(FigureTable.FILE))));
         }
         return lines;
+    }
+
+    /** Phases stand in the order of time: that of their run, or else of the first run that has them. */
+    private void orderPhases(Recording run, List<String> groups, List<Line> lines) {
+        List<String> columns = Stream.concat(
+                        run.phase().stream(),
+                        source.contract().evaluation().phases().stream().map(Phases::column))
+                .toList();
+        int at = (int)
+                groups.stream().takeWhile(group -> !columns.contains(group)).count();
+        if (at == groups.size()) {
+            return;
+        }
+        Map<String, List<String>> ofRuns = new HashMap<>();
+        ChannelPoints.inOrderOfTime(queries, groups.get(at))
+                .forEach((id, phases) ->
+                        ofRuns.put(Objects.requireNonNull(files.get(id)).file().key(), phases));
+        Function<Line, List<String>> outer =
+                line -> groups.subList(0, at).stream().map(line.keys()::get).toList();
+        List<List<String>> outerOrder = lines.stream().map(outer).distinct().toList();
+        lines.sort(Comparator.comparing(outer.andThen(outerOrder::indexOf))
+                .thenComparingLong(line -> line.files().files().stream()
+                        .flatMap(file -> ofRuns.getOrDefault(file.file().key(), List.of()).stream())
+                        .takeWhile(phase -> !phase.equals(line.keys().get(groups.get(at))))
+                        .count()));
+    }
+
+    /** A value as it is shown without a format, and the number or time that a format writes. */
+    private record Rounded(Object shown, Object exact) {}
+
+    private Object formatted(WrittenMark mark, Object value) {
+        Rounded both = value instanceof Rounded rounded ? rounded : new Rounded(value, value);
+        if (mark.format().isEmpty()) {
+            return both.shown();
+        }
+        Object exact =
+                both.exact() instanceof LocalDateTime time && !queries.hasDates() ? time.toLocalTime() : both.exact();
+        Optional<String> written = mark.format().get().write(exact, source.language());
+        if (written.isEmpty()) {
+            queries.addExplanation(Message.of("own-form.format-unfit").with("mark", mark.inner()));
+        }
+        return written.isPresent() ? written.get() : both.shown();
     }
 
     private static <T> Map<String, T> paired(Collection<String> names, List<T> values) {
@@ -221,7 +269,11 @@ final class MarkResults {
     /** The reason why a figure has no value is among the warnings. */
     private Optional<?> figure(WrittenMark mark, Value value) {
         if (value instanceof Value.Number number) {
-            return Optional.of(isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()));
+            return Optional.of(new Rounded(
+                    isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()), number.value()));
+        }
+        if (value instanceof Value.Time time) {
+            return values.text(value).map(text -> new Rounded(text, time.value()));
         }
         if (value instanceof Value.Time time) {
             return Optional.of(time.value());
@@ -255,13 +307,18 @@ final class MarkResults {
         number(limit, "worst")
                 .ifPresent(worst -> shown.put(
                         MarkWord.LIMIT_MEASURED,
-                        withItsDigits(worst.setScale(limit.<Integer>getAs("worst_digits"), RoundingMode.HALF_UP))));
+                        new Rounded(
+                                withItsDigits(
+                                        worst.setScale(limit.<Integer>getAs("worst_digits"), RoundingMode.HALF_UP)),
+                                worst)));
         number(limit, "measured_share")
                 .ifPresent(share -> shown.put(
                         MarkWord.LIMIT_COVERAGE,
-                        Message.of("own-form.percent")
-                                .with("value", share.movePointRight(2))
-                                .in(source.language())));
+                        new Rounded(
+                                Message.of("own-form.percent")
+                                        .with("value", share.movePointRight(2))
+                                        .in(source.language()),
+                                share)));
         number(limit, "longest_gap_s").ifPresent(gap -> shown.put(MarkWord.LIMIT_GAP, seconds(gap)));
         Object time = limit.getAs("worst_at");
         if (time != null) {
@@ -284,12 +341,13 @@ final class MarkResults {
                 .map(value -> BigDecimal.valueOf(value).stripTrailingZeros());
     }
 
-    private String seconds(BigDecimal value) {
-        return Message.of("own-form.seconds")
+    private Rounded seconds(BigDecimal value) {
+        String shown = Message.of("own-form.seconds")
                 .with(
                         "value",
                         value.setScale(MAX_FORMATTED_DECIMALS, RoundingMode.HALF_UP)
                                 .stripTrailingZeros())
                 .in(source.language());
+        return new Rounded(shown, value);
     }
 }

@@ -8,7 +8,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.excel.SheetTexts;
 import io.landfall.report.form.ReportRefusedException;
-import io.landfall.report.query.ChannelCharts;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.source.ReportSource;
 import io.landfall.report.template.Mark;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,9 +127,7 @@ public final class MarkedForm {
                         .flatMap(mark -> Stream.concat(
                                 mark.as(FormMark.Calculated.class)
                                         .flatMap(calculated -> calculated.figure().columns().stream()),
-                                mark.as(FormMark.Chart.class)
-                                        .flatMap(chart ->
-                                                Stream.concat(Stream.of(chart.column()), chart.against().stream()))))
+                                mark.as(FormMark.Chart.class).flatMap(FormMark.Chart::columns)))
                         .collect(Collectors.joining(" ", "-- ", "")));
         LocalText name = new LocalText(Map.of("", "{{" + MarkTable.ONCE + "." + MarkResults.TITLE + "}}"));
         return new FormFolder(
@@ -219,8 +215,6 @@ public final class MarkedForm {
                     .with("mistakes", mistakes));
         }
         new MarkResults(source, queries, this::isWholeCell).add(reportName, tables);
-        Map<String, FormMark.Chart> charts = new LinkedHashMap<>();
-        marks.forEach(mark -> mark.as(FormMark.Chart.class).forEach(chart -> charts.put(mark.name(), chart)));
-        new ChannelCharts(source, queries).add(charts);
+        MarkCharts.add(marks, source, queries);
     }
 }

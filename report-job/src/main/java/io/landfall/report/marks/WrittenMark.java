@@ -6,6 +6,7 @@ import io.landfall.report.template.Mark;
 import io.landfall.report.template.Placeholder;
 import io.landfall.report.template.TemplateText;
 import io.landfall.totals.mark.FormMark;
+import io.landfall.totals.mark.MarkFormat;
 import io.landfall.totals.mark.MarkParser;
 import io.landfall.totals.mark.MarkWord;
 import java.util.ArrayList;
@@ -22,7 +23,13 @@ import java.util.stream.Stream;
  * @param meaning empty if it is wrong, or if it names a query, as the marks of forms with SQL do
  */
 record WrittenMark(
-        String name, TemplateText in, int start, int end, Optional<FormMark> meaning, Optional<Message> mistake) {
+        String name,
+        TemplateText in,
+        int start,
+        int end,
+        Optional<FormMark> meaning,
+        Optional<MarkFormat> format,
+        Optional<Message> mistake) {
 
     /** A mark, or else the half of one. */
     private static final Pattern MARK =
@@ -35,7 +42,13 @@ record WrittenMark(
             Matcher found = MARK.matcher(text.text());
             while (found.find()) {
                 WrittenMark mark = new WrittenMark(
-                        "_mark" + marks.size(), text, found.start(), found.end(), Optional.empty(), Optional.empty());
+                        "_mark" + marks.size(),
+                        text,
+                        found.start(),
+                        found.end(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
                 marks.add(
                         found.group("whole") == null ? mark.wrong(Message.of("own-form.braces")) : mark.parsed(parser));
             }
@@ -48,14 +61,24 @@ record WrittenMark(
             return this;
         }
         try {
-            return new WrittenMark(name, in, start, end, Optional.of(parser.parse(inner())), mistake);
+            FormMark parsed = parser.parse(inner());
+            return parsed instanceof FormMark.Formatted formatted
+                    ? new WrittenMark(
+                            name,
+                            in,
+                            start,
+                            end,
+                            Optional.of(formatted.mark()),
+                            Optional.of(formatted.format()),
+                            mistake)
+                    : new WrittenMark(name, in, start, end, Optional.of(parsed), format, mistake);
         } catch (FormulaException e) {
             return wrong(e.mistake().message());
         }
     }
 
     WrittenMark wrong(Message reason) {
-        return new WrittenMark(name, in, start, end, Optional.empty(), Optional.of(reason));
+        return new WrittenMark(name, in, start, end, Optional.empty(), format, Optional.of(reason));
     }
 
     String text() {

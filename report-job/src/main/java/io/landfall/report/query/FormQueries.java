@@ -7,6 +7,7 @@ import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
+import io.landfall.report.document.TimeChart;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.OtherDatasets;
@@ -22,7 +23,6 @@ import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +56,7 @@ public final class FormQueries implements Results {
     private final Map<String, Dataset<Row>> views = new HashMap<>();
     private final Map<String, ResultTable> results = new HashMap<>();
     private Optional<List<DatasetContract>> givenDatasets = Optional.empty();
-    private final Map<String, ChartFile> addedCharts = new HashMap<>();
-    private final Set<String> chartsWithoutTime = new HashSet<>();
+    private final Map<String, TimeChart> chartsOfMarks = new HashMap<>();
     private final Set<Message> warnings = new LinkedHashSet<>();
     private final List<Message> explanations = new ArrayList<>();
     private boolean warnsOfFiles;
@@ -157,8 +156,8 @@ public final class FormQueries implements Results {
     }
 
     @Override
-    public boolean isOverTime(String chart) {
-        return !chartsWithoutTime.contains(chart);
+    public Optional<TimeChart> ofMark(String name) {
+        return Optional.ofNullable(chartsOfMarks.get(name));
     }
 
     /** Adds a result that was calculated without a query. */
@@ -166,11 +165,9 @@ public final class FormQueries implements Results {
         results.put(result.name(), result);
     }
 
-    void add(String name, ChartFile chart, boolean isOverTime) {
-        addedCharts.put(name, chart);
-        if (!isOverTime) {
-            chartsWithoutTime.add(name);
-        }
+    /** Adds the chart of a mark. */
+    public void add(String name, TimeChart chart) {
+        chartsOfMarks.put(name, chart);
     }
 
     /** Adds a sentence to the {@link #warnings}. */
@@ -310,8 +307,7 @@ public final class FormQueries implements Results {
 
     @Override
     public ChartFile chart(String name) {
-        ChartFile chart =
-                addedCharts.getOrDefault(name, source.form().file().charts().get(name));
+        ChartFile chart = source.form().file().charts().get(name);
         if (chart == null) {
             throw new ReportRefusedException(Message.of("report.unknown-chart")
                     .with("chart", name)

@@ -1,6 +1,9 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.form.ChartFile;
+import io.landfall.report.document.TimeChart;
+import io.landfall.report.document.TimeChart.Clock;
+import java.util.Optional;
 
 /** What a template can show. */
 public interface Results {
@@ -13,9 +16,15 @@ public interface Results {
     /** What the form says of a chart. */
     ChartFile chart(String name);
 
-    /** False for a chart of one channel against another, whose points have thousandths of that other one for milliseconds. */
-    default boolean isOverTime(String chart) {
-        return true;
+    /** The chart of a mark, which has no {@link ChartFile}. */
+    default Optional<TimeChart> ofMark(String name) {
+        return Optional.empty();
+    }
+
+    /** What the times of its rows count from. */
+    default Clock clock() {
+        Clock undated = isElapsed() ? Clock.SECONDS : Clock.ELAPSED;
+        return hasDates() ? Clock.CALENDAR : undated;
     }
 
     /** False if the rows have only times of day or elapsed time, which then count from 1970-01-01. */

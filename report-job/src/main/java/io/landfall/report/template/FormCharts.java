@@ -6,17 +6,19 @@ import io.landfall.report.chart.ChartMaker;
 import io.landfall.report.chart.ChartPicture;
 import io.landfall.report.document.Chart;
 import io.landfall.report.document.HeatChart;
-import io.landfall.report.document.TimeChart.Clock;
+import io.landfall.report.document.TimeChart;
 import io.landfall.report.query.Results;
 import io.landfall.report.query.Scope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Draws the charts that a template names. */
 public final class FormCharts {
     private static final double POINTS_A_CENTIMETRE = 72 / 2.54;
+    private static final double MARK_HEIGHT = 6.5;
     private static final double FIELD_EDGES = 2;
     private static final double FIELD_LETTER = 0.18;
     private static final double FIELD_ROW = 0.45;
@@ -37,10 +39,13 @@ public final class FormCharts {
 
     /** A chart of a width in points; empty if it has no values. */
     public Optional<Picture> draw(String name, Scope scope, double width) {
+        Optional<TimeChart> ofMark = results.ofMark(name);
+        if (ofMark.isPresent()) {
+            return ofMark.filter(chart -> !chart.isEmpty())
+                    .map(chart -> picture(List.of(chart), width, POINTS_A_CENTIMETRE * MARK_HEIGHT));
+        }
         ChartFile chart = results.chart(name);
-        Clock undated = results.isElapsed() ? Clock.SECONDS : Clock.ELAPSED;
-        Clock clock = results.hasDates() ? Clock.CALENDAR : undated;
-        List<Chart> made = new ChartMaker(language, results.isOverTime(name) ? clock : Clock.SECONDS)
+        List<Chart> made = new ChartMaker(language, results.clock())
                 .make(name, chart, scope, text -> formats.fill(text, scope)).stream()
                         .filter(one -> !one.isEmpty())
                         .toList();
@@ -53,8 +58,18 @@ public final class FormCharts {
                                 MAX_FIELD_HEIGHT,
                                 FIELD_EDGES + cells.rows().size() * FIELD_ROW + cells.lettersUpwards() * FIELD_LETTER)
                         : chart.height());
-        return Optional.of(new Picture(
-                made, height, () -> ChartPicture.png(made, width, height, Locale.forLanguageTag(language))));
+        return Optional.of(picture(made, width, height));
+    }
+
+    /** A workbook gets a chart for each axis. */
+    private Picture picture(List<Chart> charts, double width, double height) {
+        return new Picture(
+                charts.stream()
+                        .<Chart>flatMap(
+                                chart -> chart instanceof TimeChart times ? times.axes().stream() : Stream.of(chart))
+                        .toList(),
+                height,
+                () -> ChartPicture.png(charts, width, height, Locale.forLanguageTag(language)));
     }
 
     /** What stands in the place of a chart without values. */

@@ -19,6 +19,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DecimalStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.UnsupportedTemporalTypeException;
@@ -123,6 +124,11 @@ public final class Formats {
 
     private String pattern(ResultTable table, String column) {
         return patterns.getOrDefault(table.name() + "." + column, patterns.getOrDefault(column, ""));
+    }
+
+    /** A time of day as reports write it. */
+    public String of(LocalTime time) {
+        return other(time, "").text();
     }
 
     /** A value of a query; a dash if there is none. */
@@ -245,6 +251,8 @@ public final class Formats {
         if (time.isSupported(ChronoField.MICRO_OF_SECOND)) {
             format.appendFraction(ChronoField.MICRO_OF_SECOND, 0, 6, true);
         }
-        return format.toFormatter(locale).format(time);
+        return format.toFormatter(locale)
+                .withDecimalStyle(DecimalStyle.of(locale))
+                .format(time);
     }
 }

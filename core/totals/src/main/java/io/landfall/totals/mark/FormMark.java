@@ -4,6 +4,7 @@ import io.landfall.totals.figure.Figure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a mark means in its dataset. Columns have their names of the contract. */
 public sealed interface FormMark {
@@ -47,6 +48,28 @@ public sealed interface FormMark {
     /** {@code {{each sender}}}, which repeats its row; the figures in that row are those of the group. */
     record Each(String group) implements FormMark {}
 
-    /** {@code {{chart [Pressure]}}} over time, or {@code {{chart [Torque] against [Speed]}}}. */
-    record Chart(String column, Optional<String> against) implements FormMark {}
+    /**
+     * {@code {{chart [Pressure]}}} over time, or {@code {{chart [Torque] against [Speed]}}}.
+     *
+     * @param right the channels of a second axis
+     */
+    record Chart(List<String> left, List<String> right, Optional<String> against, ChartView view) implements FormMark {
+
+        public Chart {
+            left = List.copyOf(left);
+            right = List.copyOf(right);
+        }
+
+        public Stream<String> channels() {
+            return Stream.concat(left.stream(), right.stream());
+        }
+
+        /** All that it reads. */
+        public Stream<String> columns() {
+            return Stream.of(channels(), against.stream(), view.columns()).flatMap(names -> names);
+        }
+    }
+
+    /** {@code {{TEXT(limit time; "hh:mm:ss")}}}. */
+    record Formatted(FormMark mark, MarkFormat format) implements FormMark {}
 }

@@ -87,13 +87,20 @@ public record MarkList(DatasetContract contract, Map<String, String> parameters,
 
     private Stream<String> charts() {
         List<String> channels = channels();
-        return Stream.concat(
-                        channels.stream(),
-                        channels.stream()
-                                .skip(1)
-                                .limit(1)
-                                .map(second -> second + " " + MarkWord.AGAINST.in(language) + " " + channels.get(0)))
-                .map(drawn -> MarkWord.CHART.in(language) + " " + drawn);
+        List<String> examples = new ArrayList<>(channels);
+        if (channels.size() > 1) {
+            examples.add(channels.get(0) + "; " + channels.get(1));
+            examples.add(channels.get(0) + "; " + MarkWord.RIGHT.in(language) + " " + channels.get(1));
+            examples.add(channels.get(1) + " " + MarkWord.AGAINST.in(language) + " " + channels.get(0));
+        }
+        for (String channel : channels.stream().limit(1).toList()) {
+            contract.evaluation().phases().stream()
+                    .flatMap(phases -> phases.list().stream())
+                    .forEach(phase -> examples.add(channel + "; " + quoted(phase.name())));
+            examples.add(channel + (language.equals("ru") ? "; 5 с " : "; 5 s ") + MarkWord.AROUND.in(language) + " "
+                    + translated("MAX(" + channel + ")"));
+        }
+        return examples.stream().map(drawn -> MarkWord.CHART.in(language) + " " + drawn);
     }
 
     private Stream<String> figures() {

@@ -14,6 +14,7 @@ import io.landfall.totals.figure.Figure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +29,10 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
     private static final Pattern TYPOGRAPHY = Pattern.compile(
             "(\\[(?:[^\\]]++|]])*+]|«[^»]*+»|\"[^\"“”]*+\")|[\"“”„]([^\"“”„]*+)[\"“”]|[‘‚’]([^‘’]*+)[‘’]|[–—−]");
 
+    private static final String TEXT = "(?iu:TEXT|ТЕКСТ)";
+    private static final Pattern FORMATTED =
+            Pattern.compile("(?s)" + TEXT + " *\\((?<mark>.*)[;,] *[\"«](?<code>[^\"«»]*)[\"»] *\\)");
+
     /**
      * The meaning of a mark without its braces.
      *
@@ -35,7 +40,22 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
      */
     public FormMark parse(String written) {
         String text = plain(written);
+        Matcher formatted = FORMATTED.matcher(text);
+        if (!formatted.matches()) {
+            return unformatted(text);
+        }
+        FormMark mark = unformatted(formatted.group("mark").strip());
+        require(!(mark instanceof FormMark.Chart), Message.of("own-form.format-place"));
+        return new FormMark.Formatted(mark, new MarkFormat(formatted.group("code")));
+    }
+
+    private FormMark unformatted(String text) {
         List<Token> tokens = FormulaText.tokens(text);
+        require(
+                tokens.stream()
+                        .noneMatch(token ->
+                                token.kind() == Kind.WORD && token.text().matches(TEXT)),
+                Message.of("own-form.format-place"));
         List<String> words = tokens.stream()
                 .takeWhile(token -> token.kind() == Kind.WORD)
                 .map(Token::text)
@@ -44,7 +64,9 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
         Optional<MarkWord> word = MarkWord.of(String.join(" ", words));
         if (word.isPresent()) {
             require(word.get().fits(contract), Message.of("own-form.not-here"));
-            return ofWord(word.get(), rest);
+            return word.get() == MarkWord.CHART
+                    ? new ChartParser(this).parse(text.substring(tokens.get(0).end()))
+                    : ofWord(word.get(), rest);
         }
         require(!rest.isEmpty() && (words.isEmpty() || rest.get(0).text().equals("(")), Message.of("own-form.unknown"));
         Figure figure = Figure.parse(text, contract, others);
@@ -83,15 +105,8 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
         if (word.isOfLimit()) {
             return rest.isEmpty() ? new FormMark.EachLimit(word) : limit(word, rest);
         }
-        if (word == MarkWord.CHART) {
-            boolean isAgainst =
-                    rest.size() == 3 && MarkWord.of(rest.get(1).text()).equals(Optional.of(MarkWord.AGAINST));
-            require(isAgainst || rest.size() == 1, Message.of("own-form.unknown"));
-            return new FormMark.Chart(
-                    channel(rest.get(0)), isAgainst ? Optional.of(channel(rest.get(2))) : Optional.empty());
-        }
         require(
-                word != MarkWord.AGAINST && rest.size() == (word == MarkWord.EACH ? 1 : 0),
+                !word.isWithinChart() && rest.size() == (word == MarkWord.EACH ? 1 : 0),
                 Message.of("own-form.unknown"));
         if (word == MarkWord.EACH) {
             String column = column(rest.get(0));
@@ -133,7 +148,7 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
                 .orElseGet(() -> column(name));
     }
 
-    private String channel(Token name) {
+    String channel(Token name) {
         String column = column(name);
         require(
                 Recording.isNumber(contract.columns().get(contract.indexOf(column))),
@@ -149,7 +164,7 @@ public record MarkParser(DatasetContract contract, List<DatasetContract> others,
                         new FormulaException(Message.of("own-form.no-name").with("name", name.text())));
     }
 
-    private static void require(boolean holds, Message otherwise) {
+    static void require(boolean holds, Message otherwise) {
         if (!holds) {
             throw new FormulaException(otherwise);
         }

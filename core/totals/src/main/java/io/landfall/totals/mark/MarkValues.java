@@ -110,7 +110,10 @@ public record MarkValues(
                         .map(worst -> worst.inWords().in(language));
             case REASONS ->
                 listed(verdicts()
-                        .map(run -> run.labelled(contract, language).reasons().in(language)));
+                                .map(run -> run.labelled(contract, language)
+                                        .reasons()
+                                        .in(language)))
+                        .or(() -> verdicts().findAny().map(any -> "")); // no reasons are no missing value
             default -> Optional.empty();
         };
     }

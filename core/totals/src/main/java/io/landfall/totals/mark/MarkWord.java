@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.totals.figure.FigureTable;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,8 +39,12 @@ public enum MarkWord {
     EACH_DAY("each day", "каждый день", "Each day."),
     EACH_MONTH("each month", "каждый месяц", "Each month."),
     EACH("each", "каждое", "Each value of the column that follows."),
-    CHART("chart", "график", "The channel that follows, over time, with phases and limits."),
-    AGAINST("against", "от", "In a chart: one channel against another, in the order of the rows that have both.");
+    CHART("chart", "график", "The channels that follow, over time, with phases, limits and extremes."),
+    AGAINST("against", "от", "In a chart: one channel against another, in the order of the rows that have both."),
+    RIGHT("right", "справа", "In a chart: the channels that follow have a second axis."),
+    AROUND("around", "вокруг", "In a chart: so many seconds on each side of an event."),
+    BEFORE("before", "до", "In a chart: so many seconds before an event."),
+    AFTER("after", "после", "In a chart: so many seconds after an event.");
 
     private final String english;
     private final String russian;
@@ -65,6 +70,10 @@ public enum MarkWord {
     /** What it shows, for the manual. */
     public String meaning() {
         return meaning;
+    }
+
+    boolean isWithinChart() {
+        return EnumSet.range(AGAINST, AFTER).contains(this);
     }
 
     boolean isOfLimit() {

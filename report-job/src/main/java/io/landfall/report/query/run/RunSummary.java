@@ -33,7 +33,9 @@ record RunSummary(ReportSource source, List<SourceFile> runs) {
     static final String NOTE_COLUMNS = "_file_id STRING, file STRING, note STRING";
 
     private static final int MAX_FILES = 10;
-    private static final int MAX_CHANNELS = 30;
+
+    /** Further channels that are not shown are only counted. */
+    private static final int MAX_CHANNELS = 5;
 
     Row whole() {
         List<LocalDate> days = runs.stream()
@@ -117,6 +119,11 @@ record RunSummary(ReportSource source, List<SourceFile> runs) {
                 .filter(channel -> !shown.contains(channel))
                 .map(channel -> new Labels(source).of(channel).title())
                 .toList();
+        if (others.size() > MAX_CHANNELS) {
+            return text(Message.of("run-report.shown")
+                    .with("count", all.size() - others.size())
+                    .with("all", all.size()));
+        }
         return others.isEmpty()
                 ? ""
                 : text(Message.of("run-report.left-out")
