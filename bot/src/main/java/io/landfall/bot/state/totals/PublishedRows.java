@@ -114,6 +114,16 @@ record PublishedRows(
     }
 
     @Override
+    public String clock(String column) {
+        return published
+                .values(
+                        column,
+                        field -> field.hasMonths() || field.kind() == Field.Kind.TIME,
+                        field -> "CASE WHEN %s IS NOT NULL THEN %s END".formatted(field.coordinate(), micros(field.term())))
+                .orElse("NULL::int8");
+    }
+
+    @Override
     public String text(String column) {
         return published
                 .values(column, any -> true, field -> field.term() + "::text")

@@ -11,14 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.stream.Stream;
 
 /**
  * A function over the rows of a dataset, such as {@code SUM([Fact]; "100")}.
  *
  * @param named the line, sender or phase that it names, by their groups. They hold in every line of a table
+ * @param scan present if it needs a query of its own, which then has the conditions
  */
-record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> named, List<Condition> conditions)
+record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> named, List<Condition> conditions, Optional<Scan> scan)
         implements Figure.Leaf {
+
+    Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> named, List<Condition> conditions) {
+        this(rules, kind, term, named, conditions, Optional.empty());
+    }
 
     enum Kind {
         SUM,
@@ -29,7 +35,26 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
         FIRST,
         LAST,
         /** Of a column without a function: the value that all rows have. */
-        ONLY
+        ONLY,
+        MEDIAN,
+        PERCENTILE,
+        STDEV,
+        RMS,
+        DURATION,
+        INTEGRAL;
+
+        /** Whether the results of some rows do not give that of all. */
+        boolean needsScan() {
+            return compareTo(ONLY) > 0;
+        }
+
+        boolean isEnd() {
+            return this == FIRST || this == LAST;
+        }
+
+        boolean isOverTime() {
+            return this == DURATION || this == INTEGRAL;
+        }
     }
 
     /**
@@ -56,7 +81,7 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
 
     /** A calculation is never added across the units of any of its columns. */
     Measure measure() {
-        if (kind == Kind.COUNT || kind == Kind.ONLY || term.type() == RowTerm.Type.TEXT) {
+        if (kind == Kind.COUNT || kind == Kind.ONLY || term.type() == RowTerm.Type.TEXT || term.columns().isEmpty()) {
             return Measure.ROWS;
         }
         List<Measure> all = term.columns().stream().map(rules::measure).toList();
@@ -80,7 +105,7 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
     Optional<Aggregate> gaps() {
         return term.gaps()
                 .filter(any -> kind == Kind.SUM)
-                .map(gaps -> new Aggregate(rules, Kind.COUNT, gaps, named, conditions));
+                .map(gaps -> new Aggregate(rules, Kind.COUNT, gaps, named, conditions, scan));
     }
 
     /** Other phases than those of {@code phaseColumn} count as a column that it reads. */
@@ -96,10 +121,15 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
                 Stream.of(new Figure.Input(Optional.empty(), phase)));
     }
 
+    /** The columns of its value, and those of numbers that a scan tests. */
+    Stream<String> columns() {
+        return Stream.concat(Stream.of(term), scan.stream().flatMap(Scan::terms)).flatMap(each -> each.columns().stream());
+    }
+
     String unit() {
         DatasetContract contract = rules.contract();
         return term.column()
-                .filter(any -> kind != Kind.COUNT)
+                .filter(any -> kind != Kind.COUNT && kind != Kind.INTEGRAL)
                 .flatMap(column ->
                         contract.columns().get(contract.indexOf(column)).unit())
                 .orElse("");

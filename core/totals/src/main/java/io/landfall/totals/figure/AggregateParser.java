@@ -23,19 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads what stands between the brackets of an aggregate.
  *
  * @param own the figure's dataset
  * @param read the aggregate's dataset
- * @param notes takes each {@linkplain Figure#notes note}
  */
 record AggregateParser(
-        DatasetContract own, DatasetContract read, Function<Node, DatasetContract> datasets, Consumer<Message> notes) {
+        DatasetContract own, DatasetContract read, FigureParser figures) {
 
     static boolean isCondition(Node node) {
         return node.kind() == Kind.TEXT
@@ -44,7 +42,7 @@ record AggregateParser(
                         && Set.of("AND", "OR", "NOT", "ISBLANK").contains(node.text()));
     }
 
-    private static boolean isComparison(Node node) {
+    static boolean isComparison(Node node) {
         return node.kind() == Kind.SIGN && Evaluator.COMPARISONS.contains(node.text());
     }
 
@@ -61,14 +59,21 @@ record AggregateParser(
         return new Aggregate(rules, Aggregate.Kind.ONLY, RowTerm.text(column.name()), Map.of(), List.of());
     }
 
-    Aggregate call(Node call) {
+    /** Takes what the aggregate around it names. */
+    Aggregate call(Node call, Map<String, String> inherited) {
         Aggregate.Kind kind = Aggregate.Kind.valueOf(call.text());
         boolean countsRows =
-                kind == Aggregate.Kind.COUNT && call.parts().stream().allMatch(AggregateParser::isCondition);
+                kind == Aggregate.Kind.DURATION || (kind == Aggregate.Kind.COUNT && call.parts().stream().allMatch(AggregateParser::isCondition));
+        int values = kind == Aggregate.Kind.PERCENTILE ? 2 : 1;
         if (!countsRows) {
-            call.require(1, Integer.MAX_VALUE);
+            call.require(values, Integer.MAX_VALUE);
         }
-        List<Node> parts = call.parts().subList(countsRows ? 0 : 1, call.parts().size());
+        List<Node> parts = call.parts().subList(countsRows ? 0 : values, call.parts().size());
+        for (Node part : parts) {
+            if (!isCondition(part)) {
+                throw part.mistake(Message.of("formula.needs-condition"));
+            }
+        }
         List<Node> texts = parts.stream()
                 .filter(part -> part.kind() == Kind.TEXT)
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -76,12 +81,16 @@ record AggregateParser(
         ofSection.ifPresent(texts::remove);
         Optional<FormSection> section = ofSection.flatMap(text -> sections().section(text.text()));
         Map<String, String> named = named(texts, section.or(() -> sectionOfColumns(call)));
+        inherited.forEach(named::putIfAbsent);
         Place place = new Place(section, Optional.ofNullable(named.get(GroupKeys.OWN_LINE)));
         section.ifPresent(
                 chosen -> place.line.filter(line -> !chosen.hasLine(line)).ifPresent(line -> {
                     throw notIn(chosen, line, call);
                 }));
-        RowTerm term = countsRows ? RowTerm.ONE : value(call, kind, place);
+        List<Node> conditions = parts.stream().filter(part -> part.kind() != Kind.TEXT).toList();
+        Optional<Node> ofRun = call.parts().stream().limit(1).filter(value -> kind.isEnd() && !conditions.isEmpty() && isArgument(value)).findFirst();
+        ScanParser scan = new ScanParser(this, named);
+        RowTerm term = countsRows || ofRun.isPresent() ? RowTerm.ONE : value(call, kind, place, scan);
         if (section.isPresent()
                 && term.columns().stream().map(sections()::sectionOf).allMatch(Optional::isEmpty)) {
             // Otherwise its columns already choose the rows of the section.
@@ -89,11 +98,63 @@ record AggregateParser(
                     sections().sectionColumn().orElseThrow(() -> unknown(ofSection.orElseThrow(), List.of())),
                     section.get().name());
         }
-        List<Aggregate.Condition> conditions = parts.stream()
-                .filter(part -> part.kind() != Kind.TEXT)
-                .map(this::condition)
-                .toList();
-        return new Aggregate(TotalRules.of(read), kind, term, named, conditions);
+        TotalRules rules = TotalRules.of(read);
+        if (!needsScan(call, kind, conditions)) {
+            return new Aggregate(rules, kind, term, named, conditions.stream().map(this::condition).toList());
+        }
+        Optional<Node> share = call.parts().stream().limit(countsRows ? 0 : values).skip(1).findFirst();
+        return checked(new Aggregate(rules, kind, term, named, List.of(), Optional.of(scan.scan(conditions, share, ofRun))), call);
+    }
+
+    /** At the first row of a run that meets a condition, a slow channel may need the rows before it. */
+    private boolean needsScan(Node call, Aggregate.Kind kind, List<Node> conditions) {
+        return kind.needsScan()
+                || (kind.isEnd() && !conditions.isEmpty() && Recording.of(read).isPresent())
+                || call.parts().stream().flatMap(FigureParser::leaves).anyMatch(leaf -> !isColumn(leaf));
+    }
+
+    /** A scan does not know which values of a balance count, or how the totals of a form are calculated. */
+    private Aggregate checked(Aggregate scanned, Node call) {
+        if (scanned.kind().isOverTime()) {
+            requireTime(call);
+        }
+        if (scanned.kind() == Aggregate.Kind.SUM
+                && (scanned.rules().form().isPresent()
+                        || Set.of(Measure.Summary.FIRST, Measure.Summary.LAST, Measure.Summary.AVERAGED).contains(scanned.measure().summary()))) {
+            throw call.mistake(Message.of("figure.only-columns"));
+        }
+        return scanned;
+    }
+
+    void requireTime(Node call) {
+        if (Recording.timeOf(read).isEmpty()) {
+            throw call.mistake(Message.of("formula.no-time"));
+        }
+    }
+
+    /** Inside an aggregate, a column goes before a figure and a parameter. The lines of a form have no parameters. */
+    boolean isColumn(Node node) {
+        return node.kind() == Kind.DATASET
+                || (node.kind() == Kind.NAME
+                        && (!own.formulaNames().find(node.text()).isEmpty()
+                                || (own.overview().summaries().form().isPresent() && !figures.isFigure(node))));
+    }
+
+    /** The columns and the calls of SECONDS, but for those in further aggregates. */
+    Stream<Node> ofRows(Node node) {
+        return FigureParser.leaves(node).filter(leaf -> isColumn(leaf) || FigureParser.isCall(leaf, "SECONDS"));
+    }
+
+    /** Whether it is calculated from other figures or parameters alone. */
+    boolean isArgument(Node node) {
+        return FigureParser.leaves(node).findAny().isPresent() && ofRows(node).findAny().isEmpty();
+    }
+
+    /** Where nothing reads the rows, an unknown name is a misspelt column. */
+    void requireRows(Node node) {
+        if (isArgument(node)) {
+            FigureParser.leaves(node).filter(FigureParser::isName).filter(name -> !figures.isFigure(name)).forEach(this::column);
+        }
     }
 
     /** The section and the line that an aggregate names. */
@@ -153,7 +214,7 @@ record AggregateParser(
                 .orElseThrow(() -> name.mistake(
                         Message.of("figure.no-cell").with("line", line).with("column", read.titleOf(written))));
         if (!column.equals(written)) {
-            notes.accept(Message.of("figure.same-place")
+            figures.note(Message.of("figure.same-place")
                     .with("line", line)
                     .with("column", read.titleOf(written))
                     .with("other", read.titleOf(column)));
@@ -167,13 +228,13 @@ record AggregateParser(
                 .with("name", name));
     }
 
-    private RowTerm value(Node call, Aggregate.Kind kind, Place place) {
-        boolean isEnd = kind == Aggregate.Kind.FIRST || kind == Aggregate.Kind.LAST;
-        if (isEnd && FigureParser.isName(call.part(0)) && place.section.isEmpty() && StoredTimes.isTime(anyColumn(call.part(0)))) {
+    private RowTerm value(Node call, Aggregate.Kind kind, Place place, ScanParser scan) {
+        requireRows(call.part(0));
+        if (kind.isEnd() && FigureParser.isName(call.part(0)) && place.section.isEmpty() && StoredTimes.isTime(anyColumn(call.part(0)))) {
             return RowTerm.text(anyColumn(call.part(0)).name());
         }
-        RowTerm term = RowTerm.of(call.part(0), name -> RowTerm.of(read, columnAt(place, name)));
-        if (term.columns().isEmpty() || term.type() == RowTerm.Type.TEST) {
+        RowTerm term = scan.term(call.part(0), name -> RowTerm.of(read, columnAt(place, name)));
+        if (ofRows(call.part(0)).findAny().isEmpty() || term.type() == RowTerm.Type.TEST) {
             throw call.part(0).mistake(Message.of("figure.needs-numbers"));
         }
         // A price has no total of its own, and so it goes with a quantity of any rule.
@@ -186,23 +247,28 @@ record AggregateParser(
             throw call.mistake(Message.of("figure.other-rules"));
         }
         return switch (kind) {
-            case SUM, AVERAGE, MIN, MAX -> term.asNumber(call.part(0));
+            case SUM, AVERAGE, MIN, MAX, MEDIAN, PERCENTILE, STDEV, RMS, DURATION, INTEGRAL -> term.asNumber(call.part(0));
             case COUNT, FIRST, LAST, ONLY -> term;
         };
     }
 
-    private RowTerm term(Node node) {
-        return RowTerm.of(node, name -> RowTerm.of(read, column(name).name()));
+    RowTerm term(Node node) {
+        return RowTerm.of(node, part -> Optional.of(part).filter(FigureParser::isName).map(name -> RowTerm.of(read, column(name).name())));
+    }
+
+    /** A column in a condition. */
+    Column tested(Node name) {
+        if (column(name).type() instanceof ColumnType.Date) {
+            throw name.mistake(Message.of("figure.no-times"));
+        }
+        return column(name);
     }
 
     private Aggregate.Condition condition(Node root) {
         Map<Node, RowTerm> terms = new LinkedHashMap<>();
         Evaluator.check(root, node -> {
             if (FigureParser.isName(node)) {
-                if (column(node).type() instanceof ColumnType.Date) {
-                    throw node.mistake(Message.of("figure.no-times"));
-                }
-                terms.put(node, term(node));
+                terms.put(node, RowTerm.of(read, tested(node).name()));
             } else if (isComparison(node) && isOfNumbers(node)) {
                 terms.put(node, term(node));
             } else if (node.kind() == Kind.WORD && !node.parts().isEmpty() && !isCondition(node)) {
@@ -254,7 +320,7 @@ record AggregateParser(
                 .with("hint", Phrases.didYouMean(written, known)));
     }
 
-    private Column column(Node name) {
+    Column column(Node name) {
         Column column = anyColumn(name);
         if (StoredTimes.isTime(column)) {
             throw (name.kind() == Kind.DATASET ? name.part(0) : name).mistake(Message.of("figure.no-times"));
@@ -263,7 +329,7 @@ record AggregateParser(
     }
 
     private Column anyColumn(Node node) {
-        if (!datasets.apply(node).dataset().equals(read.dataset())) {
+        if (!figures.datasetOf(node).dataset().equals(read.dataset())) {
             throw node.mistake(Message.of("figure.two-datasets"));
         }
         Node name = node.kind() == Kind.DATASET ? node.part(0) : node;

@@ -41,6 +41,10 @@ final class Aggregation {
         this.goesByRows = CellQuery.goesByRows(rows);
     }
 
+    String unit(Cell cell) {
+        return units.apply(cell);
+    }
+
     /** Among all cells of a period, those with values that count. Conditions come later: an item that a last balance lacks has none. */
     List<Cell> counted(List<Cell> period) {
         List<Cell> filled =
@@ -106,7 +110,7 @@ final class Aggregation {
      * @param periods what a mean over periods is divided by
      */
     Value value(List<Cell> cells, long periods) {
-        if (cells.isEmpty() && input.kind() != Aggregate.Kind.COUNT) {
+        if (cells.isEmpty() && input.kind() != Aggregate.Kind.COUNT && input.kind() != Aggregate.Kind.DURATION) {
             return Value.NONE;
         }
         List<String> found = cells.stream().map(units).distinct().sorted().toList();
@@ -126,7 +130,12 @@ final class Aggregation {
             case AVERAGE -> mean(cells);
             case MIN -> Value.of(extremes(cells).map(BigDecimal::new).min(Comparator.naturalOrder()));
             case MAX -> Value.of(extremes(cells).map(BigDecimal::new).max(Comparator.naturalOrder()));
-            case FIRST, LAST -> atEnd(cells);
+            case FIRST, LAST -> only(extremes(ends(cells)).map(this::read));
+            case MEDIAN, PERCENTILE -> rounded(sum(cells, Total.Part::sum), DOUBLE);
+            case STDEV, RMS, DURATION, INTEGRAL -> {
+                Value total = sum(cells, 1);
+                yield total.number().map(number -> rounded(number, MEAN_OF_DOUBLES)).orElse(total);
+            }
             case ONLY -> only(extremes(cells).map(input.term()::value));
         };
         return input.term().isExact()
@@ -169,13 +178,12 @@ final class Aggregation {
     }
 
     /** The rows of different files have no order, so each has an end of its own. */
-    private Value atEnd(List<Cell> cells) {
+    List<Cell> ends(List<Cell> cells) {
         Measure end = new Measure("", Measure.Summary.valueOf(input.kind().name()), Optional.empty(), List.of(), false);
-        List<Cell> ends = atCountedTimes(
+        return atCountedTimes(
                 cells,
                 cell -> rules.total(
                         end, goesByRows ? cell.file().key() : "", part(cell).sum()));
-        return only(extremes(ends).map(this::read));
     }
 
     private Value read(String returned) {

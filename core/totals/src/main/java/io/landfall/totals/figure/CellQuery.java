@@ -13,6 +13,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +37,11 @@ final class CellQuery {
 
     private static final String NO_TIME = "CAST(NULL AS TIMESTAMP)";
 
+    private static final LocalDate NO_DAY = LocalDate.of(1, 1, 1);
+
     private final DatasetRows rows;
+    private final Days days;
+    private final Optional<String> length;
 
     /** The SQL of each key. */
     private final Map<RowTerm, String> keys = new LinkedHashMap<>();
@@ -55,9 +61,15 @@ final class CellQuery {
         }
     }
 
-    /** Takes the further columns to group by. */
-    CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns, Optional<CellFilter> filter) {
+    /**
+     * Takes the further columns to group by.
+     *
+     * @param length a unit of {@code date_trunc}, if cells must not be longer
+     */
+    CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns, Optional<CellFilter> filter, Days days, Optional<String> length) {
         this.rows = rows;
+        this.days = days;
+        this.length = length;
 
         for (String column : columns) {
             RowTerm term = RowTerm.text(column);
@@ -68,8 +80,9 @@ final class CellQuery {
                             aggregate.measure().per().stream().map(RowTerm::text),
                             aggregate.conditions().stream().flatMap(condition -> condition.terms().values().stream()))
                     .forEach(term -> keys.put(term, measured(term)));
+            aggregate.scan().stream().flatMap(Scan::keys).forEach(term -> keys.put(term, measured(term)));
         }
-        this.inputs = aggregates.stream().map(Input::of).distinct().toList();
+        this.inputs = aggregates.stream().filter(each -> each.scan().isEmpty()).map(Input::of).distinct().toList();
     }
 
     /** Whether the order of the file says which row is first. The times of a run may repeat, or pass midnight. */
@@ -77,24 +90,19 @@ final class CellQuery {
         return rows.time().isEmpty() || Recording.of(rows.rules().contract()).isPresent();
     }
 
-    /**
-     * Runs it; empty if there are too many cells.
-     *
-     * @param period a unit of {@code date_trunc}, if cells must not be longer
-     */
-    Optional<List<Cell>> read(Days days, Optional<String> period) {
-        return read("_file", rows.within(days), period, MAX_CELLS);
+    /** Runs it; empty if there are too many cells. */
+    Optional<List<Cell>> read() {
+        return read("_file", rows.within(days), MAX_CELLS);
     }
 
-    private Optional<List<Cell>> read(String file, String chosen, Optional<String> length, int maxCells) {
-        // Forms and snapshots have few times. With a cell for each, TotalRules chooses among them.
-        String period = hasFewTimes() ? time() : truncated(length);
+    private Optional<List<Cell>> read(String file, String chosen, int maxCells) {
+        String period = periodOfCell();
         PartQuery query = new PartQuery(
                 Stream.concat(
                                 Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : year()),
                                 keys.values().stream())
                         .toList(),
-                inputs.stream().map(this::terms).toList());
+                inputs.stream().map(input -> terms(input, measured(input.term()))).toList());
         List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (maxCells + 1));
         return found.size() > maxCells
                 ? Optional.empty()
@@ -109,18 +117,16 @@ final class CellQuery {
      *
      * @param senderKey equal for the senders that no group or filter distinguishes
      */
-    Optional<List<Cell>> readMerged(Days days, Optional<String> period, UnaryOperator<String> senderKey) {
+    Optional<List<Cell>> readMerged(UnaryOperator<String> senderKey) {
         return mergedBy(
-                dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, days, period, MAX_CELLS);
+                dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, MAX_CELLS);
     }
 
     /** The same for some senders. Several leave room in the heap for the totals of the others. */
-    Optional<List<Cell>> readSenders(Set<String> senders, Days days, Optional<String> period) {
+    Optional<List<Cell>> readSenders(Set<String> senders) {
         return mergedBy(
                 UnaryOperator.identity(),
                 senders::contains,
-                days,
-                period,
                 senders.size() > 1 ? MAX_CELLS / 2 : MAX_CELLS);
     }
 
@@ -132,8 +138,6 @@ final class CellQuery {
     private Optional<List<Cell>> mergedBy(
             UnaryOperator<String> senderKey,
             Predicate<String> isRead,
-            Days days,
-            Optional<String> period,
             int maxCells) {
         TotalRules rules = rows.rules();
         Map<String, List<String>> alike = new HashMap<>();
@@ -146,11 +150,11 @@ final class CellQuery {
         String file = alike.values().stream()
                 .map(ids -> " WHEN _file IN (" + String.join(", ", ids) + ") THEN " + ids.get(0))
                 .collect(Collectors.joining("", "CASE", " END"));
-        String counts = new CountedTimes("1", time(), file + ", " + truncated(period))
+        String counts = new CountedTimes("1", time(), file + ", " + truncated(length))
                 .counts(rules.isSnapshots() ? Measure.Summary.LAST : Measure.Summary.SUM);
         String chosen = "(SELECT *, %s AS _merged, %s AS _counts FROM %s AND %s IS NOT NULL) AS merged WHERE _counts"
                 .formatted(file, counts, rows.within(days), file);
-        return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period, maxCells);
+        return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, maxCells);
     }
 
     /** A year to date needs the last value of each year, also where a cell would span several. */
@@ -162,34 +166,67 @@ final class CellQuery {
         return rows.time().orElse(NO_TIME);
     }
 
-    private String truncated(Optional<String> length) {
-        return length.map(unit -> "date_trunc('" + unit + "', " + time() + ")").orElse(NO_TIME);
+    private String truncated(Optional<String> period) {
+        return period.map(unit -> "date_trunc('" + unit + "', " + time() + ")").orElse(NO_TIME);
     }
 
     /** The SQL of a term, in which a channel's placeholder is an empty cell. */
     private String measured(RowTerm term) {
-        DatasetContract contract = rows.rules().contract();
-        Placeholders placeholders = Placeholders.of(contract);
-        List<String> channels = Recording.of(contract).stream()
-                .flatMap(run -> run.channels().stream().map(Column::name))
-                .filter(name ->
-                        term.type() != RowTerm.Type.TEXT && term.columns().contains(name))
-                .toList();
-        String pattern = term.pattern();
-        for (String channel : channels) {
-            String cell = "{" + channel + "}";
-            String isMissing = placeholders.sql(channel, rows.floating(channel), rows.doubleType());
-            pattern = pattern.replace(cell, "(CASE WHEN NOT " + isMissing + " THEN " + cell + " END)");
+        return term.sql(rows, column -> measured(term, column));
+    }
+
+    /** The same for one of its columns. */
+    String measured(RowTerm term, String column) {
+        String cell = term.cell(column, rows);
+        if (term.type() == RowTerm.Type.TEXT || !isChannel(column)) {
+            return cell;
         }
-        return new RowTerm(pattern, term.type(), term.isExact()).sql(rows);
+        String isMissing = Placeholders.of(rows.rules().contract()).sql(column, rows.floating(column), rows.doubleType());
+        return "(CASE WHEN NOT " + isMissing + " THEN " + cell + " END)";
+    }
+
+    boolean isChannel(String column) {
+        return Recording.of(rows.rules().contract()).stream()
+                .flatMap(run -> run.channels().stream().map(Column::name))
+                .anyMatch(column::equals);
+    }
+
+    /** The terms that say in which cell of its file a row is, apart from tests of numbers. None is NULL. */
+    List<String> identity() {
+        return Stream.concat(
+                        Stream.of("coalesce(CAST(%s AS DATE), DATE '%s')".formatted(periodOfCell(), NO_DAY)),
+                        texts().map(term -> "coalesce(" + keys.get(term) + ", '')"))
+                .toList();
+    }
+
+    /** The values of those terms in a cell. */
+    List<String> literals(Cell cell) {
+        return Stream.concat(
+                        Stream.of("DATE '" + cell.day().orElse(NO_DAY) + "'"),
+                        texts().map(term -> rows.literal(HexFormat.of().formatHex(cell.key(term).getBytes(StandardCharsets.UTF_8)))))
+                .toList();
+    }
+
+    private Stream<RowTerm> texts() {
+        return keys.keySet().stream().filter(term -> term.type() == RowTerm.Type.TEXT);
+    }
+
+    /** The condition for the rows that it reads. */
+    String amongDays() {
+        return rows.among(days);
+    }
+
+    /** Forms and snapshots have few times. With a cell for each, TotalRules chooses among them. */
+    private String periodOfCell() {
+        return hasFewTimes() ? time() : truncated(length);
     }
 
     private boolean hasFewTimes() {
         return rows.rules().form().isPresent() || rows.rules().isSnapshots();
     }
 
-    private PartQuery.Input terms(Input input) {
-        String value = measured(input.term());
+    /** Takes the SQL of its value. */
+    PartQuery.Input terms(Input input, String value) {
         String time = input.kind() != Aggregate.Kind.SUM && goesByRows(rows) ? "_row" : rows.micros(time());
         String weight =
                 input.weight(rows.rules().contract()).map(this::measured).orElse("1");
@@ -206,6 +243,8 @@ final class CellQuery {
             case MIN, MAX, ONLY -> new PartQuery.Input(Measure.Summary.NONE, value, "", value, "", "", value);
             case FIRST -> new PartQuery.Input(Measure.Summary.FIRST, value, time, value, "", "", value);
             case LAST -> new PartQuery.Input(Measure.Summary.LAST, value, time, value, "", "", value);
+            case MEDIAN, PERCENTILE, STDEV, RMS, DURATION, INTEGRAL ->
+                throw new IllegalArgumentException(input.kind() + " needs a scan");
         };
     }
 

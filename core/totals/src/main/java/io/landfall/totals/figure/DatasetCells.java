@@ -16,7 +16,10 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -35,6 +38,7 @@ final class DatasetCells {
     private final DatasetRows rows;
     private final TotalRules rules;
     private final FormFormulas formulas;
+    private final CellQuery query;
     private final List<Cell> cells;
 
     /** Present if the senders had too many cells for one query. */
@@ -61,7 +65,8 @@ final class DatasetCells {
     /** For each period, how many periods of forms it has. */
     private final IdentityHashMap<List<Cell>, Long> lengths = new IdentityHashMap<>();
 
-    private record Index(CellQuery.Input input, List<String> groups) {}
+    /** Without an input, it has all cells. */
+    private record Index(Optional<CellQuery.Input> input, List<String> groups) {}
 
     /** Runs the query. Unless it {@code needsFiles}, files share their cells. */
     DatasetCells(
@@ -89,21 +94,21 @@ final class DatasetCells {
                 .flatMap(Function.identity())
                 .toList();
         List<Aggregate> inputs = aggregates.stream().flatMap(this::withInputs).toList();
-        CellQuery query = new CellQuery(
+        this.query = new CellQuery(
                 rows,
                 inputs,
                 needed.stream().flatMap(group -> wanted.columns(group).stream()).toList(),
-                merging);
+                merging, days, period);
         boolean bySender = groups.contains(FigureTable.SENDER) || named.contains(FigureTable.SENDER);
         UnaryOperator<String> senderKey = bySender
                 ? UnaryOperator.identity()
                 : sender -> filter.map(chosen -> new CellFilter(chosen, false).senderKey(sender))
                         .orElse("");
-        Optional<List<Cell>> read = needsFiles ? query.read(days, period) : query.readMerged(days, period, senderKey);
+        Optional<List<Cell>> read = needsFiles ? query.read() : query.readMerged(senderKey);
         // Counted cells have lost the dates that a mean over periods needs.
         this.counted = read.isEmpty() && !needsFiles && !rules.hasMeansOverPeriods() && query.dependsOnSenders()
                 ? new CountedCells(rows, inputs, groups, senderKey)
-                        .read(senders -> query.readSenders(senders, days, period))
+                        .read(query::readSenders)
                 : Optional.empty();
         List<String> times = groups.stream().filter(ReportPlan.TIMES::contains).toList();
         read = read.or(() -> counted.map(sums -> sums.by(times)));
@@ -209,24 +214,55 @@ final class DatasetCells {
 
     /** If it {@code takesSums}, a mean over periods is not divided by their number. */
     Value value(Aggregate aggregate, Selection line, boolean takesSums) {
-        Optional<Message> refusal = lack.or(() -> severalYears(aggregate, line))
-                .or(() -> Optional.ofNullable(unclear.get(line.period()))
-                        .map(file -> Message.of("figure.undated").with("file", file)));
-        if (refusal.isPresent()) {
-            return new Value.Missing(refusal.get());
+        Optional<Value> absent = absent(aggregate, line);
+        if (absent.isPresent()) {
+            return absent.get();
         }
         Selection chosen = chosen(aggregate, line);
         long periods = takesSums ? 1 : periodsOfForms(line);
-        if (!keys.isOwn() && "".equals(chosen.keys().get(FigureTable.SENDER))) {
-            return Value.NONE; // two unknown senders are not the same one
-        }
-        List<String> unknown = chosen.groups().stream()
-                .filter(group -> !(group.equals(FigureTable.UNIT) ? hasUnits() : keys.knows(group)))
-                .toList();
+        List<String> unknown = unknownGroups(chosen);
         if (unknown.equals(List.of(FigureTable.SENDER))) {
             return ofSenderColumns(aggregate, chosen, periods);
         }
         return unknown.isEmpty() ? withRatios(aggregate, chosen, periods) : unmatched();
+    }
+
+    /** Present if an aggregate has no value in a line, whatever its rows are. */
+    private Optional<Value> absent(Aggregate aggregate, Selection line) {
+        // Two unknown senders are not the same one.
+        boolean lacksSender = !keys.isOwn() && "".equals(chosen(aggregate, line).keys().get(FigureTable.SENDER));
+        return lack.or(() -> severalYears(aggregate, line))
+                .or(() -> Optional.ofNullable(unclear.get(line.period()))
+                        .map(file -> Message.of("figure.undated").with("file", file)))
+                .<Value>map(Value.Missing::new)
+                .or(() -> Optional.of(Value.NONE).filter(any -> lacksSender));
+    }
+
+    private List<String> unknownGroups(Selection line) {
+        return line.groups().stream()
+                .filter(group -> !(group.equals(FigureTable.UNIT) ? hasUnits() : keys.knows(group)))
+                .toList();
+    }
+
+    /** The values of an aggregate with a {@link Scan} in some lines, each of which has its arguments. */
+    List<Value> scan(Aggregate aggregate, List<Selection> lines, List<Scanning.Arguments> arguments) {
+        Aggregation aggregation = new Aggregation(rows, aggregate, keys);
+        Scanning scanning = new Scanning(rows, query, aggregate, aggregation);
+        List<Supplier<Value>> values = new ArrayList<>();
+        for (Selection line : lines) {
+            Selection chosen = chosen(aggregate, line);
+            Optional<Value> absent = absent(aggregate, line)
+                    .or(() -> unknownGroups(chosen).stream().findAny().map(any -> unmatched()));
+            values.add(absent.isPresent()
+                    ? absent::get
+                    : scanning.add(find(aggregate, aggregation, chosen), arguments.get(values.size())));
+        }
+        List<Value> gaps = aggregate.gaps().map(count -> scan(count, lines, arguments)).orElse(List.of());
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> !gaps.isEmpty() && gaps.get(i).number().orElse(BigDecimal.ZERO).signum() > 0
+                        ? new Value.Missing(Message.of("figure.partly-empty"))
+                        : values.get(i).get())
+                .toList();
     }
 
     /** Those of any sender and line, so that the means of senders and lines add up to their totals. */
@@ -344,11 +380,13 @@ final class DatasetCells {
 
     private List<Cell> find(Aggregate aggregate, Aggregation aggregation, Selection line) {
         List<String> groups = List.copyOf(line.keys().keySet());
+        Optional<CellQuery.Input> input =
+                aggregate.scan().isPresent() ? Optional.empty() : Optional.of(CellQuery.Input.of(aggregate));
         return indexes
                 .computeIfAbsent(line.period(), any -> new HashMap<>())
                 .computeIfAbsent(
-                        new Index(CellQuery.Input.of(aggregate), groups),
-                        any -> grouped(aggregation.counted(line.period()), groups))
+                        new Index(input, groups),
+                        any -> grouped(input.isPresent() ? aggregation.counted(line.period()) : line.period(), groups))
                 .getOrDefault(List.copyOf(line.keys().values()), List.of())
                 .stream()
                 .filter(cell -> passes(cell, line.filters())

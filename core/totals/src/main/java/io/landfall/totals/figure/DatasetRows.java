@@ -1,5 +1,7 @@
 package io.landfall.totals.figure;
 
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -36,7 +38,12 @@ public interface DatasetRows {
 
     /** The same with a {@code WHERE} for some days, if the rows have a time. */
     default String within(Days days) {
-        String sql = table() + " WHERE true";
+        return table() + " WHERE " + among(days);
+    }
+
+    /** The condition for some days. */
+    default String among(Days days) {
+        String sql = "true";
         if (time().isPresent() && !days.first().equals(LocalDate.MIN)) {
             sql += " AND CAST(" + time().get() + " AS DATE) >= DATE '" + days.first() + "'";
         }
@@ -51,6 +58,14 @@ public interface DatasetRows {
 
     /** A timestamp in microseconds. */
     String micros(String time);
+
+    /** A column of dates, timestamps or times of day, in microseconds since 1970 in UTC or since midnight. */
+    default String clock(String column) {
+        DatasetContract contract = rules().contract();
+        int index = contract.indexOf(column);
+        boolean isOfDay = index >= 0 && contract.columns().get(index).type() instanceof ColumnType.Time;
+        return micros("CAST(" + (isOfDay ? "'1970-01-01 ' || " : "") + text(column) + " AS TIMESTAMP)");
+    }
 
     String text(String column);
 

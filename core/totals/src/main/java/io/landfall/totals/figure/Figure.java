@@ -26,12 +26,17 @@ public record Figure(
         List<DatasetContract> others,
         List<Message> notes) {
 
-    /** What a part of a figure stands for: an {@link Aggregate}, another figure or a parameter. */
-    public sealed interface Leaf permits Aggregate, Named, Parameter {}
+    /** What a part of a figure stands for: an {@link Aggregate}, another figure, a parameter, or a text of a file or a cell. */
+    public sealed interface Leaf permits Aggregate, Named, Parameter, FileName, OfCell {}
 
     record Named(Figure figure) implements Leaf {}
 
     record Parameter(String name) implements Leaf {}
+
+    record FileName() implements Leaf {}
+
+    /** A column in an argument of a {@link Scan}. */
+    record OfCell(RowTerm term) implements Leaf {}
 
     /**
      * Parses a figure of a dataset.
@@ -95,7 +100,7 @@ public record Figure(
     public List<String> columnsOf(String dataset) {
         return all(Aggregate.class)
                 .filter(aggregate -> aggregate.dataset().equals(dataset))
-                .flatMap(aggregate -> aggregate.term().columns().stream())
+                .flatMap(Aggregate::columns)
                 .distinct()
                 .toList();
     }
@@ -140,8 +145,15 @@ public record Figure(
 
     <T extends Leaf> Stream<T> all(Class<T> kind) {
         return leaves.values().stream()
-                .flatMap(leaf -> leaf instanceof Named named
-                        ? named.figure().all(kind)
-                        : Stream.of(leaf).filter(kind::isInstance).map(kind::cast));
+                .flatMap(leaf -> Stream.concat(
+                        Stream.of(leaf).filter(kind::isInstance).map(kind::cast),
+                        figuresIn(leaf).flatMap(figure -> figure.all(kind))));
+    }
+
+    private static Stream<Figure> figuresIn(Leaf leaf) {
+        if (leaf instanceof Named named) {
+            return Stream.of(named.figure());
+        }
+        return leaf instanceof Aggregate aggregate ? aggregate.scan().stream().flatMap(Scan::figures) : Stream.empty();
     }
 }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,7 +28,9 @@ final class FigureParser {
     /** Figures that each name the next one twice would take very long. */
     private static final int MAX_LEAVES = 300;
 
-    private static final Set<String> AGGREGATES = Set.of("SUM", "AVERAGE", "MIN", "MAX", "COUNT", "FIRST", "LAST");
+    private static final Set<String> ALSO_OF_VALUES = Set.of("SUM", "AVERAGE", "MIN", "MAX");
+    private static final Set<String> ONLY_OVER_ROWS =
+            Set.of("COUNT", "FIRST", "LAST", "MEDIAN", "PERCENTILE", "STDEV", "RMS", "DURATION", "INTEGRAL");
 
     private final DatasetContract own;
     private final List<DatasetContract> others;
@@ -57,29 +60,66 @@ final class FigureParser {
             throw new FormulaException(Message.of("figure.too-long"));
         }
         Node root = Parser.parse(formula);
+        Map<Node, Figure.Leaf> leaves = part(root, own, Map.of(), any -> Optional.empty()).leaves();
+        return new Figure(formula, root, leaves, own, others, List.copyOf(notes));
+    }
+
+    /**
+     * A part of a formula as a figure.
+     *
+     * @param named what the aggregate around it names; that also holds for the aggregates of the same dataset in the part
+     * @param columns gives the names that are columns of the aggregate around it
+     */
+    Figure part(Node root, DatasetContract around, Map<String, String> named, Function<Node, Optional<RowTerm>> columns) {
         Map<Node, Figure.Leaf> leaves = new LinkedHashMap<>();
         Evaluator.check(root, node -> {
-            if (!isName(node) && !isAggregate(node)) {
+            if (!isLeaf(node)) {
                 return false;
             }
             if (++count > MAX_LEAVES) {
                 throw node.mistake(Message.of("figure.too-long"));
             }
-            leaves.put(node, isName(node) ? bare(node) : parserOf(node).call(node));
+            if (isName(node)) {
+                leaves.put(node, columns.apply(node).<Figure.Leaf>map(Figure.OfCell::new).orElseGet(() -> bare(node)));
+            } else if (isAggregate(node)) {
+                AggregateParser parser = parserOf(node);
+                leaves.put(node, parser.call(node, parser.read().dataset().equals(around.dataset()) ? named : Map.of()));
+            } else {
+                node.require(0, 0);
+                leaves.put(node, new Figure.FileName());
+            }
             return true;
         });
-        return new Figure(formula, root, Collections.unmodifiableMap(leaves), own, others, List.copyOf(notes));
+        return new Figure("", root, Collections.unmodifiableMap(leaves), own, others, List.of());
+    }
+
+    static boolean isLeaf(Node node) {
+        return isName(node) || isAggregate(node) || isCall(node, "FILE");
     }
 
     static boolean isName(Node node) {
         return node.kind() == Kind.NAME || node.kind() == Kind.DATASET;
     }
 
+    static boolean isCall(Node node, String function) {
+        return node.kind() == Kind.WORD && node.text().equals(function);
+    }
+
     /** {@code MAX([x]; [y] > 0)} goes over rows, and {@code MAX(SUM([x]); 0)} over its two values. */
-    private static boolean isAggregate(Node node) {
+    static boolean isAggregate(Node node) {
         return node.kind() == Kind.WORD
-                && AGGREGATES.contains(node.text())
-                && node.parts().stream().skip(1).allMatch(AggregateParser::isCondition);
+                && (ONLY_OVER_ROWS.contains(node.text())
+                        || (ALSO_OF_VALUES.contains(node.text())
+                                && node.parts().stream().skip(1).allMatch(AggregateParser::isCondition)));
+    }
+
+    boolean isFigure(Node name) {
+        return own.overview().summaries().figures().stream()
+                .anyMatch(figure -> figure.name().equalsIgnoreCase(name.text().strip()));
+    }
+
+    void note(Message note) {
+        notes.add(note);
     }
 
     private Figure.Leaf bare(Node name) {
@@ -116,15 +156,20 @@ final class FigureParser {
 
     /** The first column of an aggregate says which dataset it reads. */
     private AggregateParser parserOf(Node aggregate) {
-        return new AggregateParser(
-                own, names(aggregate).findFirst().map(this::datasetOf).orElse(own), this::datasetOf, notes::add);
+        Stream<Node> names = isName(aggregate) ? Stream.of(aggregate) : aggregate.parts().stream().flatMap(FigureParser::leaves).filter(FigureParser::isName);
+        return new AggregateParser(own, names.findFirst().map(this::datasetOf).orElse(own), this);
+    }
+
+    /** The outermost leaves, and the calls of SECONDS beside them. */
+    static Stream<Node> leaves(Node node) {
+        return isLeaf(node) || isCall(node, "SECONDS") ? Stream.of(node) : node.parts().stream().flatMap(FigureParser::leaves);
     }
 
     static Stream<Node> names(Node node) {
         return isName(node) ? Stream.of(node) : node.parts().stream().flatMap(FigureParser::names);
     }
 
-    private DatasetContract datasetOf(Node name) {
+    DatasetContract datasetOf(Node name) {
         List<DatasetContract> found = name.kind() == Kind.DATASET ? called(name.text(), others) : List.of(own);
         if (found.isEmpty()) {
             throw name.mistake(Message.of("figure.unknown-dataset")

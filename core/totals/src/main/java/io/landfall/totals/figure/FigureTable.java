@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 
 /**
  * The values of some figures by groups. A group is one of the constants, one of {@link ReportPlan#TIMES}, or the name of a column.
- * All rules are applied here and not in the database, so that pages and reports agree. It is for one thread.
+ * All rules are applied here and not in the database, so that pages and reports agree. It is for one thread, and needs its
+ * database as long as it is used: an aggregate with a {@link Scan} runs a query for each choice of groups.
  */
 public final class FigureTable {
     /** Its keys are those of {@code FileRef}. */
@@ -53,6 +55,7 @@ public final class FigureTable {
     private final Days days;
     private final Map<String, DatasetCells> datasets;
     private final DatasetCells own;
+    private final Set<String> ownFiles;
     private final Map<String, Predicate<String>> filters;
 
     /**
@@ -73,6 +76,7 @@ public final class FigureTable {
         this.days = days;
         this.datasets = datasets;
         this.own = Objects.requireNonNull(datasets.get(rows.rules().contract().dataset()));
+        this.ownFiles = rows.files().values().stream().map(DatasetRows.File::key).collect(Collectors.toSet());
         this.filters = filters;
     }
 
@@ -93,9 +97,8 @@ public final class FigureTable {
         Map<String, DatasetCells> datasets = new HashMap<>();
         boolean needsFiles = groups.contains(FILE)
                 || !aggregates.isEmpty()
-                || figures.stream().anyMatch(figure -> !figure.parameters().isEmpty())
-                || own.stream()
-                        .anyMatch(each -> each.kind() == Aggregate.Kind.FIRST || each.kind() == Aggregate.Kind.LAST);
+                || figures.stream().anyMatch(figure -> !figure.parameters().isEmpty() || figure.all(Figure.FileName.class).findAny().isPresent())
+                || own.stream().anyMatch(each -> each.kind().isEnd() || each.scan().isPresent());
         datasets.put(
                 contract.dataset(), new DatasetCells(contract, rows, own, groups, filter, days, period, needsFiles));
         List<String> matched = new ArrayList<>(groups);
@@ -153,7 +156,7 @@ public final class FigureTable {
                 days.first().equals(LocalDate.MIN) ? delivered.first() : days.first(),
                 days.last().equals(LocalDate.MAX) ? delivered.last() : days.last());
         List<Optional<Value>> refusals = figures.stream().map(this::otherUnit).toList();
-        List<Line> lines = new ArrayList<>();
+        List<Calculation> all = new ArrayList<>();
         for (List<Cell> period : own.periods(outer)) {
             Days covered = areWholeForms(period) ? Periods.around(period, rows.rules()) : requested;
             own.grouped(
@@ -166,20 +169,17 @@ public final class FigureTable {
                         IntStream.range(0, groups.size()).forEach(i -> named.put(groups.get(i), keys.get(i)));
                         Selection line = new Selection(period, named, filters)
                                 .without(group -> group.equals(UNIT) && !own.hasUnits());
-                        lines.add(new Line(
-                                keys,
-                                IntStream.range(0, figures.size())
-                                        .mapToObj(i -> refusals.get(i)
-                                                .orElseGet(() -> new Calculation(line, cells, covered)
-                                                        .value(
-                                                                figures.get(i),
-                                                                figures.get(i).root(),
-                                                                false)))
-                                        .toList()));
+                        all.add(new Calculation(keys, line, cells, covered, all));
                     });
         }
-        lines.sort(order(groups));
-        return lines;
+        return all.stream()
+                .map(line -> new Line(
+                        line.keys,
+                        IntStream.range(0, figures.size())
+                                .mapToObj(i -> refusals.get(i).orElseGet(() -> line.value(figures.get(i), Optional.empty())))
+                                .toList()))
+                .sorted(order(groups))
+                .toList();
     }
 
     /** Present if a figure takes another scale or currency from another dataset than from the rest of its columns. */
@@ -234,34 +234,71 @@ public final class FigureTable {
 
     /** The figures of one line of a table. */
     private final class Calculation {
+        private final List<String> keys;
         private final Selection line;
         private final List<Cell> cells;
         private final Days covered;
 
-        Calculation(Selection line, List<Cell> cells, Days covered) {
+        /** Those of all lines, which share the query of each scan. */
+        private final List<Calculation> all;
+
+        private final IdentityHashMap<Aggregate, Value> known = new IdentityHashMap<>();
+
+        Calculation(List<String> keys, Selection line, List<Cell> cells, Days covered, List<Calculation> all) {
+            this.keys = keys;
             this.line = line;
             this.cells = cells;
             this.covered = covered;
+            this.all = all;
+        }
+
+        /** Takes the cell for which it is the argument of a {@link Scan}. */
+        Value value(Figure figure, Optional<Cell> cell) {
+            return value(figure, figure.root(), false, cell);
         }
 
         /** The value of a part of a figure. For {@code takesSums} see {@link PeriodMeans}. */
-        Value value(Figure figure, Node part, boolean takesSums) {
+        private Value value(Figure figure, Node part, boolean takesSums, Optional<Cell> cell) {
             return Evaluator.evaluate(
                     part,
                     node -> !takesSums && dividesSumAndMean(figure, node)
-                            ? Optional.of(value(figure, node, true))
-                            : Optional.ofNullable(figure.leaves().get(node)).map(leaf -> value(leaf, node, takesSums)));
+                            ? Optional.of(value(figure, node, true, cell))
+                            : Optional.ofNullable(figure.leaves().get(node)).map(leaf -> value(leaf, node, takesSums, cell)));
         }
 
-        private Value value(Figure.Leaf leaf, Node node, boolean takesSums) {
+        private Value value(Figure.Leaf leaf, Node node, boolean takesSums, Optional<Cell> cell) {
             if (leaf instanceof Aggregate aggregate) {
-                DatasetCells read = cellsOf(aggregate);
-                return read.value(aggregate, lineIn(read), takesSums);
+                return value(aggregate, takesSums);
             }
-            return leaf instanceof Figure.Named named
-                    ? value(named.figure(), named.figure().root(), takesSums)
-                    : Aggregation.only(
-                            cells.stream().map(Cell::file).distinct().map(file -> parameter(file, node.text())));
+            if (leaf instanceof Figure.Named named) {
+                return value(named.figure(), named.figure().root(), takesSums, cell);
+            }
+            if (leaf instanceof Figure.OfCell column) {
+                return column.term().value(cell.orElseThrow().key(column.term()));
+            }
+            // Each row is compared with the parameters of its own run.
+            List<Cell> ofFiles = cell.filter(one -> ownFiles.contains(one.file().key())).map(List::of).orElse(cells);
+            return Aggregation.only(ofFiles.stream()
+                    .map(Cell::file)
+                    .distinct()
+                    .map(file -> leaf instanceof Figure.FileName ? new Value.Text(file.name()) : parameter(file, node.text())));
+        }
+
+        private Value value(Aggregate aggregate, boolean takesSums) {
+            DatasetCells read = cellsOf(aggregate);
+            if (aggregate.scan().isEmpty()) {
+                return takesSums
+                        ? read.value(aggregate, lineIn(read), true)
+                        : known.computeIfAbsent(aggregate, any -> read.value(aggregate, lineIn(read), false));
+            }
+            if (!known.containsKey(aggregate)) {
+                List<Value> values = read.scan(
+                        aggregate,
+                        all.stream().map(each -> each.lineIn(read)).toList(),
+                        all.stream().<Scanning.Arguments>map(each -> (figure, cell) -> each.value(figure, Optional.of(cell))).toList());
+                IntStream.range(0, all.size()).forEach(i -> all.get(i).known.put(aggregate, values.get(i)));
+            }
+            return Objects.requireNonNull(known.get(aggregate));
         }
 
         /** Whether one side of a division has only sums, and the other has a mean over periods. */
