@@ -49,6 +49,10 @@ import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
+import io.landfall.servers.RandomRuns;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +153,43 @@ class OwnFormsTest {
                         (number, column_name, at_most, phase, verdict, worst, worst_row, measured_share, longest_gap_s)
                         VALUES (1, 'p', 30, 'idle', 'pass', 22.5, 2, 1, 0), (2, 'p', 80, NULL, 'fail', 82.5, 3, 0.75, 1.5)"""),
                 new RunVerdict(Verdict.FAIL, 1, Message.text("too high")).note());
+    }
+
+    @Test
+    void randomMarksHaveTheValuesOfColumnsAndFigures() throws IOException {
+        assertThat(checkMarks(new RandomRuns(2))).isGreaterThan(10);
+    }
+
+    @Tag("long")
+    @RepeatedTest(6)
+    void manyRandomMarksHaveThem(RepetitionInfo repetition) throws IOException {
+        assertThat(checkMarks(new RandomRuns(RandomRuns.SEED + repetition.getCurrentRepetition()))).isGreaterThan(10);
+    }
+
+    /** A mark shows at most six decimals, so these show millionths. */
+    private int checkMarks(RandomRuns random) throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        runs.declare(random.columns(), RandomRuns.REPORT, "");
+        RandomRuns.Run run = random.runs().get(0);
+        FileRef file = runs.seal(run.name(), Map.of("plan.mass", run.mass()), run.query(), Map.of());
+        List<RandomRuns.Formula> formulas = random.formulas(14);
+        StringBuilder row = new StringBuilder("{{each [mode]}}|{{FIRST([t]; SECONDS() = MIN(SECONDS()))}}");
+        formulas.forEach(each -> row.append("|{{ROUND(1000000 * " + each.text() + "; 5)}}"));
+        upload("rig", word(row.toString()), "rig");
+
+        List<String> lines = DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))).stream()
+                .filter(line -> line.contains("|"))
+                .toList();
+
+        assertThat(lines).hasSize(2).anyMatch(line -> line.matches("idle\\|(0|2026-05-15 02:59:55|23:59:55)\\|.*"));
+        int numbers = 0;
+        for (String line : lines) {
+            String[] cells = line.replace(",", "").replace('−', '-').replace("–", "NaN").split("\\|", -1);
+            for (int i = 0; i < formulas.size(); i++) {
+                numbers += random.check(formulas.get(i), 0, cells[0], Double.parseDouble(cells[i + 2]) / 1e6);
+            }
+        }
+        return numbers;
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.Stream;
 
 /**
  * A function over the rows of a dataset, such as {@code SUM([Fact]; "100")}.
@@ -113,9 +112,10 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
         Optional<String> phase = phaseColumn.map(named::get);
         Stream<String> grouping = named.keySet().stream()
                 .filter(group -> rules.contract().indexOf(group) >= 0 && !phaseColumn.equals(Optional.of(group)));
-        Stream<String> columns = Stream.concat(
-                        Stream.of(term), conditions.stream().flatMap(condition -> condition.terms().values().stream()))
-                .flatMap(read -> read.columns().stream());
+        Stream<RowTerm> keys = Stream.concat(
+                conditions.stream().flatMap(condition -> condition.terms().values().stream()),
+                scan.stream().flatMap(Scan::keys));
+        Stream<String> columns = Stream.concat(columns(), keys.flatMap(read -> read.columns().stream()));
         return Stream.concat(
                 Stream.concat(columns, grouping).map(column -> new Figure.Input(Optional.of(column), phase)),
                 Stream.of(new Figure.Input(Optional.empty(), phase)));

@@ -24,7 +24,7 @@ final class ScanQuery {
     private final Aggregate aggregate;
     private final Scan scan;
     private final Collection<Member> members;
-    private final RunRows run;
+    private final RowWindows run;
 
     /**
      * A cell in a part.
@@ -48,7 +48,7 @@ final class ScanQuery {
         this.aggregate = aggregate;
         this.scan = aggregate.scan().orElseThrow();
         this.members = members;
-        this.run = new RunRows(rows, members.stream().map(Member::file).distinct().toList());
+        this.run = new RowWindows(rows, members.stream().map(Member::file).distinct().toList());
     }
 
     /** Runs it. A part is absent if none of its rows meets the conditions. */
@@ -67,13 +67,13 @@ final class ScanQuery {
     private Map<Integer, Result> totals() {
         CellQuery.Input input = CellQuery.Input.of(aggregate);
         List<PartQuery.Input> inputs = new ArrayList<>();
-        boolean holds = aggregate.kind().isEnd() && isRecording() && !scan.tests().isEmpty();
+        boolean holds = aggregate.kind().isEnd() && isRecording() && !scan.tests().isEmpty() && aggregate.term().type() == RowTerm.Type.NUMBER;
         // A slow channel gives its last reading. Unless the row is that of another aggregate, readings of the chosen rows go first.
         if (!holds || !scan.followsAggregate()) {
             inputs.add(cells.terms(input, sql(aggregate.term(), UnaryOperator.identity())));
         }
         if (holds) {
-            inputs.add(cells.terms(input, sql(aggregate.term(), run::held)));
+            inputs.add(cells.terms(input, held()));
         }
         int count = inputs.size();
         rows.time().filter(any -> aggregate.kind().isEnd()).ifPresent(time -> List.copyOf(inputs)
@@ -90,6 +90,12 @@ final class ScanQuery {
                             .flatMap(time -> integer(time.extremes().get(0)));
                     return new Result(group.parts().get(place), micros, Optional.empty());
                 }));
+    }
+
+    /** The value from the last row in which all its channels have a reading, as in a column. */
+    private String held() {
+        String isReading = sql(aggregate.term().filled(), UnaryOperator.identity()) + " IS NOT NULL";
+        return sql(aggregate.term(), channel -> run.held("CASE WHEN %s THEN %s END".formatted(isReading, channel)));
     }
 
     private Map<Integer, Result> statistic(String function) {

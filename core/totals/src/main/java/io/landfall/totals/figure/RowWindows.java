@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * All rows of some files, with further columns that depend on the rows before them. The SQL is what PostgreSQL, Spark and DuckDB
  * share, so it has no {@code IGNORE NULLS}.
  */
-final class RunRows {
+final class RowWindows {
     private static final long HOUR_MICROS = 3_600_000_000L;
     private static final String SO_FAR = "ORDER BY _row ROWS UNBOUNDED PRECEDING";
 
@@ -20,7 +20,7 @@ final class RunRows {
     private String query;
 
     /** Takes values of {@code _file}. */
-    RunRows(DatasetRows rows, Collection<String> files) {
+    RowWindows(DatasetRows rows, Collection<String> files) {
         this.rows = rows;
         this.query = "SELECT * FROM %s WHERE _file IN (%s)"
                 .formatted(rows.table(), files.stream().map(id -> "'" + id + "'").collect(Collectors.joining(", ")));

@@ -1,0 +1,82 @@
+package io.landfall.rows.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
+import io.landfall.rows.sql.formula.Formulas;
+import io.landfall.rows.sql.formula.Scope;
+import io.landfall.servers.RandomRuns;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The random formulas of figures and marks, as columns. */
+class RandomColumnsTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void haveTheValuesOfFigures() throws Exception {
+        assertThat(check(0, 3)).isGreaterThan(50);
+    }
+
+    @Test
+    @Tag("long")
+    void manyHaveTheValuesOfFigures() throws Exception {
+        assertThat(check(RandomRuns.SEED, 30)).isGreaterThan(500);
+    }
+
+    private int check(long first, int seeds) throws Exception {
+        int numbers = 0;
+        try (SqlEngine engine = SqlEngine.start(folder, 256L << 20)) {
+            for (long seed = first; seed < first + seeds; seed++) {
+                RandomRuns random = new RandomRuns(seed);
+                RandomRuns.Run run = random.runs().get(0);
+                engine.execute("CREATE OR REPLACE TABLE typed AS SELECT row_number() OVER () AS _row, * FROM (" + run.query() + ")");
+                for (RandomRuns.Formula formula : random.formulas(30)) {
+                    if (!formula.text().startsWith("LAST")) { // in a column it is the last reading of each row
+                        numbers += random.check(formula, 0, "", last(engine, random, run, formula.text()));
+                    }
+                }
+            }
+        }
+        return numbers;
+    }
+
+    /** The last value of a column, since that of a running integral is the whole area. */
+    private static double last(SqlEngine engine, RandomRuns random, RandomRuns.Run run, String formula) throws SQLException {
+        ContractEditor editor = new ContractEditor(random.contract().getBytes(StandardCharsets.UTF_8));
+        Edits.apply(
+                List.of(
+                        Edit.of("z", Attribute.HEADER, "z"),
+                        Edit.of("z", Attribute.TYPE, "number"),
+                        Edit.of("z", Attribute.FORMULA, formula)),
+                editor);
+        DatasetContract contract = editor.contract();
+        engine.execute("BEGIN");
+        try {
+            String query = new Formulas(
+                            engine,
+                            contract.evaluation(),
+                            Scope.of(contract, Map.of()),
+                            Map.of("plan.mass", run.mass()),
+                            Optional.empty())
+                    .derived("typed");
+            return Double.parseDouble(engine.texts("SELECT coalesce(arg_max(z, _row)::TEXT, 'NaN') FROM (" + query + ")")
+                    .get(0)
+                    .get(0));
+        } finally {
+            engine.execute("ROLLBACK");
+        }
+    }
+}
