@@ -24,6 +24,7 @@ import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
+import io.landfall.servers.RandomRuns;
 import io.landfall.totals.mark.FormMistakes;
 import io.landfall.totals.verdict.ResultTable;
 import io.landfall.totals.verdict.RunVerdict;
@@ -49,7 +50,6 @@ import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
-import io.landfall.servers.RandomRuns;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
@@ -163,7 +163,8 @@ class OwnFormsTest {
     @Tag("long")
     @RepeatedTest(6)
     void manyRandomMarksHaveThem(RepetitionInfo repetition) throws IOException {
-        assertThat(checkMarks(new RandomRuns(RandomRuns.SEED + repetition.getCurrentRepetition()))).isGreaterThan(10);
+        assertThat(checkMarks(new RandomRuns(RandomRuns.SEED + repetition.getCurrentRepetition())))
+                .isGreaterThan(10);
     }
 
     /** A mark shows at most six decimals, so these show millionths. */
@@ -184,7 +185,8 @@ class OwnFormsTest {
         assertThat(lines).hasSize(2).anyMatch(line -> line.matches("idle\\|(0|2026-05-15 02:59:55|23:59:55)\\|.*"));
         int numbers = 0;
         for (String line : lines) {
-            String[] cells = line.replace(",", "").replace('−', '-').replace("–", "NaN").split("\\|", -1);
+            String[] cells =
+                    line.replace(",", "").replace('−', '-').replace("–", "NaN").split("\\|", -1);
             for (int i = 0; i < formulas.size(); i++) {
                 numbers += random.check(formulas.get(i), 0, cells[0], Double.parseDouble(cells[i + 2]) / 1e6);
             }

@@ -7,9 +7,13 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.rows.sql.formula.Formulas;
 import io.landfall.rows.sql.formula.Scope;
 import io.landfall.servers.RandomRuns;
+import io.landfall.totals.figure.Figure;
+import io.landfall.totals.figure.FigureTable;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -20,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The random formulas of figures and marks, as columns. */
+/** The random formulas of figures and marks, as columns and as the figures of limits. */
 class RandomColumnsTest {
     @TempDir
     private Path folder;
@@ -42,8 +46,10 @@ class RandomColumnsTest {
             for (long seed = first; seed < first + seeds; seed++) {
                 RandomRuns random = new RandomRuns(seed);
                 RandomRuns.Run run = random.runs().get(0);
-                engine.execute("CREATE OR REPLACE TABLE typed AS SELECT row_number() OVER () AS _row, * FROM (" + run.query() + ")");
+                engine.execute("CREATE OR REPLACE TABLE typed AS SELECT row_number() OVER () AS _row, * FROM ("
+                        + run.query() + ")");
                 for (RandomRuns.Formula formula : random.formulas(30)) {
+                    numbers += random.check(formula, 0, "", figure(engine, random, run, formula.text()));
                     if (!formula.text().startsWith("LAST")) { // in a column it is the last reading of each row
                         numbers += random.check(formula, 0, "", last(engine, random, run, formula.text()));
                     }
@@ -53,8 +59,20 @@ class RandomColumnsTest {
         return numbers;
     }
 
+    private static double figure(SqlEngine engine, RandomRuns random, RandomRuns.Run run, String formula)
+            throws SQLException {
+        DatasetContract contract = new ContractEditor(random.contract().getBytes(StandardCharsets.UTF_8)).contract();
+        FileRef file = new FileRef("rig", "0123456789abcdef", 1, run.name());
+        RunRows rows = new RunRows(engine, file, Map.of("plan.mass", run.mass()), contract, "typed");
+        List<Figure> figures = List.of(Figure.parse(formula, contract, List.of()));
+        return RandomRuns.number(FigureTable.read(figures, List.of(), Optional.empty(), rows, Days.ALL, any -> rows)
+                .total()
+                .get(0));
+    }
+
     /** The last value of a column, since that of a running integral is the whole area. */
-    private static double last(SqlEngine engine, RandomRuns random, RandomRuns.Run run, String formula) throws SQLException {
+    private static double last(SqlEngine engine, RandomRuns random, RandomRuns.Run run, String formula)
+            throws SQLException {
         ContractEditor editor = new ContractEditor(random.contract().getBytes(StandardCharsets.UTF_8));
         Edits.apply(
                 List.of(
@@ -72,9 +90,10 @@ class RandomColumnsTest {
                             Map.of("plan.mass", run.mass()),
                             Optional.empty())
                     .derived("typed");
-            return Double.parseDouble(engine.texts("SELECT coalesce(arg_max(z, _row)::TEXT, 'NaN') FROM (" + query + ")")
-                    .get(0)
-                    .get(0));
+            return Double.parseDouble(
+                    engine.texts("SELECT coalesce(arg_max(z, _row)::TEXT, 'NaN') FROM (" + query + ")")
+                            .get(0)
+                            .get(0));
         } finally {
             engine.execute("ROLLBACK");
         }

@@ -88,7 +88,8 @@ public final class RandomRuns {
                 "number, customProperties: [{property: landfall.unit, value: ms}]",
                 "timestamp, logicalTypeOptions: {defaultTimezone: Europe/Moscow}",
                 "time");
-        return "{name: t, logicalType: " + time + "}, {name: mode, logicalType: string}, {name: x, logicalType: number},"
+        return "{name: t, logicalType: " + time
+                + "}, {name: mode, logicalType: string}, {name: x, logicalType: number},"
                 + " {name: y, logicalType: number}, {name: slow, logicalType: number}";
     }
 
@@ -121,7 +122,8 @@ public final class RandomRuns {
                         rows.stream()
                                 .filter(row -> row.run == run)
                                 .map(this::sql)
-                                .collect(Collectors.joining(", ", "SELECT * FROM (VALUES ", ") r(t, mode, x, y, slow)"))))
+                                .collect(Collectors.joining(
+                                        ", ", "SELECT * FROM (VALUES ", ") r(t, mode, x, y, slow)"))))
                 .toList();
     }
 
@@ -146,19 +148,26 @@ public final class RandomRuns {
     public int check(DatasetContract contract, FigureSource source, int count) {
         List<Formula> formulas = formulas(count);
         FigureTable table = source.read(
-                formulas.stream().map(each -> Figure.parse(each.text, contract, List.of())).toList(),
+                formulas.stream()
+                        .map(each -> Figure.parse(each.text, contract, List.of()))
+                        .toList(),
                 List.of(FigureTable.FILE, "mode"));
-        List<String> files = table.by(List.of(FigureTable.FILE)).stream().map(line -> line.keys().get(0)).toList();
+        List<String> files = table.by(List.of(FigureTable.FILE)).stream()
+                .map(line -> line.keys().get(0))
+                .toList();
         int numbers = 0;
         for (List<String> groups : List.of(
                 List.<String>of(), List.of("mode"), List.of(FigureTable.FILE), List.of(FigureTable.FILE, "mode"))) {
             for (FigureTable.Line line : table.by(groups)) {
-                int run = groups.contains(FigureTable.FILE) ? files.indexOf(line.keys().get(0)) : -1;
+                int run = groups.contains(FigureTable.FILE)
+                        ? files.indexOf(line.keys().get(0))
+                        : -1;
                 String mode = groups.contains("mode") ? line.keys().get(groups.size() - 1) : "";
                 for (int i = 0; i < count; i++) {
                     Formula formula = formulas.get(i);
                     if (run >= 0 || !formula.text.matches("(FIRST|LAST).*")) {
-                        numbers += check(formula, run, mode, number(line.values().get(i)));
+                        numbers +=
+                                check(formula, run, mode, number(line.values().get(i)));
                     }
                 }
             }
@@ -196,8 +205,9 @@ public final class RandomRuns {
     }
 
     private Formula formula() {
-        String function = any(List.of(
-                "SUM AVERAGE MIN MAX COUNT FIRST FIRST LAST MEDIAN PERCENTILE STDEV RMS DURATION INTEGRAL".split(" ", -1)));
+        String function =
+                any(List.of("SUM AVERAGE MIN MAX COUNT FIRST FIRST LAST MEDIAN PERCENTILE STDEV RMS DURATION INTEGRAL"
+                        .split(" ", -1)));
         List<Term> terms = List.of(
                 new Term("[x]", Row::x),
                 new Term("[y]", Row::y),
@@ -220,9 +230,12 @@ public final class RandomRuns {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; ", function + "(", ")"));
         return new Formula(text.replace("DURATION(\"", "DURATION(1 = 1; \""), line -> {
-            List<Row> group = line.stream().filter(row -> phase.isEmpty() || row.mode.equals(phase)).toList();
+            List<Row> group = line.stream()
+                    .filter(row -> phase.isEmpty() || row.mode.equals(phase))
+                    .toList();
             List<Row> chosen = group.stream()
-                    .filter(row -> conditions.stream().allMatch(each -> each.in.apply(group).test(row)))
+                    .filter(row -> conditions.stream()
+                            .allMatch(each -> each.in.apply(group).test(row)))
                     .toList();
             return switch (function) {
                 case "DURATION", "INTEGRAL" -> chosen.isEmpty() && term.text.isEmpty() ? 0 : area(term, chosen);
@@ -242,8 +255,7 @@ public final class RandomRuns {
                 new Condition("[slow] >= " + bound, group -> row -> slow.applyAsDouble(row) >= bound),
                 new Condition("NOT([y] < 0.5 * [mass])", group -> row -> row.y >= 0.5 * row.mass()),
                 new Condition("SECONDS() <= " + 4 * bound, group -> row -> row.seconds <= 4 * bound),
-                new Condition(
-                        "OR([mode] = \"IDLE\"; [y] > 1)", group -> row -> row.mode.equals("idle") || row.y > 1),
+                new Condition("OR([mode] = \"IDLE\"; [y] > 1)", group -> row -> row.mode.equals("idle") || row.y > 1),
                 new Condition("[x] = MAX([x])", group -> row -> x.applyAsDouble(row) == of("MAX", group, Row::x)),
                 new Condition("[y] = MIN([y])", group -> row -> row.y == of("MIN", group, Row::y)),
                 new Condition("[y] < 40% * MAX([y])", group -> row -> row.y < 0.4 * of("MAX", group, Row::y)),
@@ -267,7 +279,9 @@ public final class RandomRuns {
     }
 
     private double area(Term term, List<Row> chosen) {
-        List<Row> readings = rows.stream().filter(row -> !Double.isNaN(term.of.applyAsDouble(row))).toList();
+        List<Row> readings = rows.stream()
+                .filter(row -> !Double.isNaN(term.of.applyAsDouble(row)))
+                .toList();
         double area = readings.stream().anyMatch(chosen::contains) ? 0 : Double.NaN;
         for (int i = 1; i < readings.size(); i++) {
             Row from = readings.get(i - 1);
@@ -284,7 +298,10 @@ public final class RandomRuns {
     }
 
     private static double[] values(List<Row> some, ToDoubleFunction<Row> term) {
-        return some.stream().mapToDouble(term).filter(value -> !Double.isNaN(value)).toArray();
+        return some.stream()
+                .mapToDouble(term)
+                .filter(value -> !Double.isNaN(value))
+                .toArray();
     }
 
     private static double statistic(String function, double[] values, double share) {
@@ -302,7 +319,13 @@ public final class RandomRuns {
             case "AVERAGE" -> mean;
             case "MIN" -> sorted[0];
             case "MAX" -> sorted[count - 1];
-            case "STDEV" -> count == 1 ? Double.NaN : Math.sqrt(Arrays.stream(values).map(x -> Math.pow(x - mean, 2)).sum() / (count - 1));
+            case "STDEV" ->
+                count == 1
+                        ? Double.NaN
+                        : Math.sqrt(Arrays.stream(values)
+                                        .map(x -> Math.pow(x - mean, 2))
+                                        .sum()
+                                / (count - 1));
             case "RMS" -> Math.sqrt(Arrays.stream(values).map(x -> x * x).sum() / count);
             default -> below + (sorted[(int) Math.ceil(place)] - below) * (place - Math.floor(place));
         };

@@ -119,7 +119,8 @@ record PublishedRows(
                 .values(
                         column,
                         field -> field.hasMonths() || field.kind() == Field.Kind.TIME,
-                        field -> "CASE WHEN %s IS NOT NULL THEN %s END".formatted(field.coordinate(), micros(field.term())))
+                        field -> "CASE WHEN %s IS NOT NULL THEN %s END"
+                                .formatted(field.coordinate(), micros(field.term())))
                 .orElse("NULL::int8");
     }
 

@@ -2,17 +2,11 @@ package io.landfall.bot.state.totals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.TestDatabase;
-import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.servers.RandomFigures;
-import io.landfall.servers.RandomRuns;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
-import org.junit.jupiter.api.Tag;
 import io.landfall.totals.figure.DatasetRows;
 import io.landfall.totals.figure.Figure;
 import io.landfall.totals.figure.FigureSource;
@@ -22,51 +16,23 @@ import io.landfall.totals.plan.PlanFigures;
 import io.landfall.totals.plan.PlanTable;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PublishedFiguresTest {
+class PublishedFiguresTest extends StoredDatasets {
     private static final Days MARCH = new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31));
     private static final String SENDERS = "{property: landfall.senders, value: [{name: North}, {name: South}]}";
-
-    private final List<DatasetContract> contracts = new ArrayList<>();
-    private Connection connection;
-    private int files;
-
-    @BeforeEach
-    void connect(@TempDir Path folder) throws Exception {
-        connection = DriverManager.getConnection(TestDatabase.url(folder), null, TestDatabase.password());
-        for (String script : List.of("schema.sql", "names.sql", "versions.sql")) {
-            sql(Files.readString(
-                    Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", script)));
-        }
-    }
-
-    @AfterEach
-    void close() throws SQLException {
-        connection.close();
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -103,50 +69,6 @@ class PublishedFiguresTest {
                 assertThat(table.by(groups.subList(0, count))).isEqualTo(whole.by(groups.subList(0, count)));
             }
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void randomFiguresOfRunsHaveTheValuesOfColumnsAndMarks(int seed) throws SQLException {
-        assertThat(check(new RandomRuns(seed), 40)).isGreaterThan(150);
-    }
-
-    @Tag("long")
-    @RepeatedTest(30)
-    void manyRandomFiguresOfRunsHaveThem(RepetitionInfo repetition) throws SQLException {
-        assertThat(check(new RandomRuns(RandomRuns.SEED + repetition.getCurrentRepetition()), 40)).isGreaterThan(150);
-    }
-
-    private int check(RandomRuns random, int formulas) throws SQLException {
-        table("rig", random.sqlColumns(), random.contract());
-        for (RandomRuns.Run run : random.runs()) {
-            store("rig", "", run.query());
-            sql("INSERT INTO landfall.parameters VALUES (%s, 'plan.mass', '%s')".formatted(files, run.mass()));
-        }
-        return random.check(contracts.get(0), source(Days.ALL), formulas);
-    }
-
-    @Test
-    void anExtremeHasItsRunAndTimeAndATimeThatGoesBackHasNoDuration() throws SQLException {
-        dataset("rig", "t timestamp, a float8", "{property: landfall.report, value: {form: recording-summary, columns: {time: t}}}");
-        store("rig", "", "VALUES (TIMESTAMP '2026-05-02 10:00:05', 9), ('2026-05-02 10:00:00', 1)", "later");
-        store("rig", "", "VALUES (TIMESTAMP '2026-05-01 10:00:00', 2), ('2026-05-01 10:00:01.5', 9)", "earlier");
-
-        assertThat(read(Days.ALL, List.of(), "FIRST(FILE(); [a] = MAX([a]))", "FIRST([t]; [a] = MAX([a]))").total())
-                .extracting(value -> Value.inWords(value, "ru"))
-                .containsExactly("earlier.csv", "01.05.2026 10:00:01,5");
-        assertThat(lines(Days.ALL, "_file", "DURATION([a] > 0)", "DURATION([a] > [absent])"))
-                .containsExactly("f1-g1|time-goes-back|unknown-name", "f2-g1|1.5|unknown-name");
-    }
-
-    @Test
-    void aTableHasMediansAndAggregatesInConditionsButMixesNoUnits() throws SQLException {
-        dataset("sales", "day date, unit text, n int8", "{property: landfall.overview, value: {sums: [n], per: {n: [unit]}}}");
-        store("sales", "", "VALUES (DATE '2026-03-01', 'kg', 1), ('2026-03-02', 'kg', 2), ('2026-03-03', 'kg', 9),"
-                + " ('2026-04-01', 'kg', 4), ('2026-04-02', 'm', 6)");
-
-        assertThat(lines(Days.ALL, "_month", "MEDIAN([n])", "SUM([n]; [n] < AVERAGE([n]))", "MEDIAN([n]; [unit] = \"m\")"))
-                .containsExactly("2026-03-01|2|3|no-values", "2026-04-01|several-units|several-units|6");
     }
 
     private RandomFigures stored(RandomFigures.Rule rule) throws SQLException {
@@ -577,70 +499,5 @@ class PublishedFiguresTest {
         store("budget", "North", form.formatted("2026-02-28", 40, 30, 75));
         store("budget", "North", form.formatted("2026-03-31", 60, 15, 25));
         store("budget", "South", form.formatted("2026-03-31", 100, 5, 5));
-    }
-
-    private FigureSource source(Days days) {
-        return new PublishedFigures(new Queries(connection), contracts.get(0), days, Optional.empty());
-    }
-
-    private FigureTable read(Days days, List<String> groups, String... formulas) {
-        return source(days)
-                .read(
-                        Stream.of(formulas)
-                                .map(formula -> Figure.parse(formula, contracts.get(0), contracts))
-                                .toList(),
-                        groups);
-    }
-
-    private List<String> lines(Days days, String group, String... formulas) {
-        return read(days, List.of(group), formulas).by(List.of(group)).stream()
-                .map(line -> line.keys().get(0)
-                        + line.values().stream()
-                                .map(value -> "|" + shown(value))
-                                .collect(Collectors.joining()))
-                .toList();
-    }
-
-    private static String shown(Value value) {
-        if (value instanceof Value.Missing missing) {
-            return missing.why().code().replaceFirst(".*\\.", "");
-        }
-        return value instanceof Value.Text text
-                ? text.value()
-                : value.number().orElseThrow().toPlainString();
-    }
-
-    private void dataset(String name, String columns, String... properties) throws SQLException {
-        String declared = columns.replace("text", "string")
-                .replace("int8", "integer")
-                .replace("float8", "number")
-                .replaceAll("(\\w+) (\\w+)", "{name: $1, logicalType: $2}");
-        table(name, columns, """
-                {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active,
-                 schema: [{name: rows, properties: [%s]}], customProperties: [%s]}""".formatted(name, declared, String.join(", ", properties)));
-    }
-
-    private void table(String name, String columns, String contract) throws SQLException {
-        contracts.add(ContractReader.read(name + ".odcs.yaml", contract.getBytes(StandardCharsets.UTF_8)));
-        sql(
-                "CREATE TABLE landfall.%1$s (%2$s, _file int, _row int8); INSERT INTO landfall.tables VALUES ('%1$s', '%1$s')"
-                        .formatted(name, columns));
-    }
-
-    private void store(String dataset, String sender, String rows) throws SQLException {
-        store(dataset, sender, rows, String.valueOf(files + 1));
-    }
-
-    private void store(String dataset, String sender, String rows, String name) throws SQLException {
-        sql("""
-                INSERT INTO landfall.files VALUES (%1$s, '%2$s', '%5$s.csv', 'f%1$s', 1, 'sealed', 1, 0, now(), '2026-06-01', '1.0.0', now());
-                INSERT INTO landfall.parameters SELECT %1$s, 'landfall.sender', '%3$s' WHERE '%3$s' <> '';
-                INSERT INTO landfall.%2$s SELECT *, %1$s, row_number() OVER () FROM (%4$s) AS given""".formatted(++files, dataset, sender, rows, name));
-    }
-
-    private void sql(String text) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(text);
-        }
     }
 }

@@ -71,7 +71,7 @@ final class RunFigures {
 
     /** A number, or why there is none. */
     Value value(Figure figure) throws SQLException {
-        RunRows run = new RunRows(engine, request, contract(), rows);
+        RunRows run = new RunRows(engine, request.file(), request.parameters(), contract(), rows);
         try {
             FigureTable table = FigureTable.read(List.of(figure), List.of(), Optional.empty(), run, Days.ALL, other -> {
                 throw new IllegalStateException("a limit reads " + other.dataset());

@@ -3,6 +3,7 @@ package io.landfall.rows.sql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import io.landfall.rows.sql.recording.Terms;
@@ -36,12 +37,13 @@ final class RunRows implements DatasetRows {
     }
 
     /** Takes a relation with {@code _row}. */
-    RunRows(SqlEngine engine, SqlRequest request, DatasetContract contract, String rows) throws SQLException {
+    RunRows(SqlEngine engine, FileRef run, Map<String, String> given, DatasetContract contract, String rows)
+            throws SQLException {
         this.engine = engine;
         this.rules = TotalRules.of(contract);
-        Map<String, String> parameters = new HashMap<>(request.parameters());
+        Map<String, String> parameters = new HashMap<>(given);
         String sender = contract.senders().nameOf(Objects.requireNonNullElse(parameters.remove(Senders.PARAMETER), ""));
-        this.file = new File(request.file().key(), request.file().name(), sender, Instant.EPOCH, parameters);
+        this.file = new File(run.key(), run.name(), sender, Instant.EPOCH, parameters);
         this.table = "(SELECT *, '" + FILE + "' AS _file FROM " + rows + ") AS stored";
         this.types = engine.columns("SELECT * FROM " + table);
     }

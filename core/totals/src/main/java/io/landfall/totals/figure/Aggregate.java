@@ -18,7 +18,13 @@ import java.util.stream.Stream;
  * @param named the line, sender or phase that it names, by their groups. They hold in every line of a table
  * @param scan present if it needs a query of its own, which then has the conditions
  */
-record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> named, List<Condition> conditions, Optional<Scan> scan)
+record Aggregate(
+        TotalRules rules,
+        Kind kind,
+        RowTerm term,
+        Map<String, String> named,
+        List<Condition> conditions,
+        Optional<Scan> scan)
         implements Figure.Leaf {
 
     Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> named, List<Condition> conditions) {
@@ -80,7 +86,10 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
 
     /** A calculation is never added across the units of any of its columns. */
     Measure measure() {
-        if (kind == Kind.COUNT || kind == Kind.ONLY || term.type() == RowTerm.Type.TEXT || term.columns().isEmpty()) {
+        if (kind == Kind.COUNT
+                || kind == Kind.ONLY
+                || term.type() == RowTerm.Type.TEXT
+                || term.columns().isEmpty()) {
             return Measure.ROWS;
         }
         List<Measure> all = term.columns().stream().map(rules::measure).toList();
@@ -123,7 +132,8 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
 
     /** The columns of its value, and those of numbers that a scan tests. */
     Stream<String> columns() {
-        return Stream.concat(Stream.of(term), scan.stream().flatMap(Scan::terms)).flatMap(each -> each.columns().stream());
+        return Stream.concat(Stream.of(term), scan.stream().flatMap(Scan::terms))
+                .flatMap(each -> each.columns().stream());
     }
 
     String unit() {

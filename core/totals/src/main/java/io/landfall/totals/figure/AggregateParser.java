@@ -32,8 +32,7 @@ import java.util.stream.Stream;
  * @param own the figure's dataset
  * @param read the aggregate's dataset
  */
-record AggregateParser(
-        DatasetContract own, DatasetContract read, FigureParser figures) {
+record AggregateParser(DatasetContract own, DatasetContract read, FigureParser figures) {
 
     static boolean isCondition(Node node) {
         return node.kind() == Kind.TEXT
@@ -62,13 +61,14 @@ record AggregateParser(
     /** Takes what the aggregate around it names. */
     Aggregate call(Node call, Map<String, String> inherited) {
         Aggregate.Kind kind = Aggregate.Kind.valueOf(call.text());
-        boolean countsRows =
-                kind == Aggregate.Kind.DURATION || (kind == Aggregate.Kind.COUNT && call.parts().stream().allMatch(AggregateParser::isCondition));
+        boolean countsRows = kind == Aggregate.Kind.DURATION
+                || (kind == Aggregate.Kind.COUNT && call.parts().stream().allMatch(AggregateParser::isCondition));
         int values = kind == Aggregate.Kind.PERCENTILE ? 2 : 1;
         if (!countsRows) {
             call.require(values, Integer.MAX_VALUE);
         }
-        List<Node> parts = call.parts().subList(countsRows ? 0 : values, call.parts().size());
+        List<Node> parts =
+                call.parts().subList(countsRows ? 0 : values, call.parts().size());
         for (Node part : parts) {
             if (!isCondition(part)) {
                 throw part.mistake(Message.of("formula.needs-condition"));
@@ -87,8 +87,12 @@ record AggregateParser(
                 chosen -> place.line.filter(line -> !chosen.hasLine(line)).ifPresent(line -> {
                     throw notIn(chosen, line, call);
                 }));
-        List<Node> conditions = parts.stream().filter(part -> part.kind() != Kind.TEXT).toList();
-        Optional<Node> ofRun = call.parts().stream().limit(1).filter(value -> kind.isEnd() && !conditions.isEmpty() && isArgument(value)).findFirst();
+        List<Node> conditions =
+                parts.stream().filter(part -> part.kind() != Kind.TEXT).toList();
+        Optional<Node> ofRun = call.parts().stream()
+                .limit(1)
+                .filter(value -> kind.isEnd() && !conditions.isEmpty() && isArgument(value))
+                .findFirst();
         ScanParser scan = new ScanParser(this, named);
         RowTerm term = countsRows || ofRun.isPresent() ? RowTerm.ONE : value(call, kind, place, scan);
         if (section.isPresent()
@@ -100,10 +104,18 @@ record AggregateParser(
         }
         TotalRules rules = TotalRules.of(read);
         if (!needsScan(call, kind, conditions)) {
-            return new Aggregate(rules, kind, term, named, conditions.stream().map(this::condition).toList());
+            return new Aggregate(
+                    rules,
+                    kind,
+                    term,
+                    named,
+                    conditions.stream().map(this::condition).toList());
         }
-        Optional<Node> share = call.parts().stream().limit(countsRows ? 0 : values).skip(1).findFirst();
-        return checked(new Aggregate(rules, kind, term, named, List.of(), Optional.of(scan.scan(conditions, share, ofRun))), call);
+        Optional<Node> share =
+                call.parts().stream().limit(countsRows ? 0 : values).skip(1).findFirst();
+        return checked(
+                new Aggregate(rules, kind, term, named, List.of(), Optional.of(scan.scan(conditions, share, ofRun))),
+                call);
     }
 
     /** At the first row of a run that meets a condition, a slow channel may need the rows before it. */
@@ -120,7 +132,8 @@ record AggregateParser(
         }
         if (scanned.kind() == Aggregate.Kind.SUM
                 && (scanned.rules().form().isPresent()
-                        || Set.of(Measure.Summary.FIRST, Measure.Summary.LAST, Measure.Summary.AVERAGED).contains(scanned.measure().summary()))) {
+                        || Set.of(Measure.Summary.FIRST, Measure.Summary.LAST, Measure.Summary.AVERAGED)
+                                .contains(scanned.measure().summary()))) {
             throw call.mistake(Message.of("figure.only-columns"));
         }
         return scanned;
@@ -147,13 +160,17 @@ record AggregateParser(
 
     /** Whether it is calculated from other figures or parameters alone. */
     boolean isArgument(Node node) {
-        return FigureParser.leaves(node).findAny().isPresent() && ofRows(node).findAny().isEmpty();
+        return FigureParser.leaves(node).findAny().isPresent()
+                && ofRows(node).findAny().isEmpty();
     }
 
     /** Where nothing reads the rows, an unknown name is a misspelt column. */
     void requireRows(Node node) {
         if (isArgument(node)) {
-            FigureParser.leaves(node).filter(FigureParser::isName).filter(name -> !figures.isFigure(name)).forEach(this::column);
+            FigureParser.leaves(node)
+                    .filter(FigureParser::isName)
+                    .filter(name -> !figures.isFigure(name))
+                    .forEach(this::column);
         }
     }
 
@@ -230,7 +247,10 @@ record AggregateParser(
 
     private RowTerm value(Node call, Aggregate.Kind kind, Place place, ScanParser scan) {
         requireRows(call.part(0));
-        if (kind.isEnd() && FigureParser.isName(call.part(0)) && place.section.isEmpty() && StoredTimes.isTime(anyColumn(call.part(0)))) {
+        if (kind.isEnd()
+                && FigureParser.isName(call.part(0))
+                && place.section.isEmpty()
+                && StoredTimes.isTime(anyColumn(call.part(0)))) {
             return RowTerm.text(anyColumn(call.part(0)).name());
         }
         RowTerm term = scan.term(call.part(0), name -> RowTerm.of(read, columnAt(place, name)));
@@ -247,13 +267,18 @@ record AggregateParser(
             throw call.mistake(Message.of("figure.other-rules"));
         }
         return switch (kind) {
-            case SUM, AVERAGE, MIN, MAX, MEDIAN, PERCENTILE, STDEV, RMS, DURATION, INTEGRAL -> term.asNumber(call.part(0));
+            case SUM, AVERAGE, MIN, MAX, MEDIAN, PERCENTILE, STDEV, RMS, DURATION, INTEGRAL ->
+                term.asNumber(call.part(0));
             case COUNT, FIRST, LAST, ONLY -> term;
         };
     }
 
     RowTerm term(Node node) {
-        return RowTerm.of(node, part -> Optional.of(part).filter(FigureParser::isName).map(name -> RowTerm.of(read, column(name).name())));
+        return RowTerm.of(
+                node,
+                part -> Optional.of(part)
+                        .filter(FigureParser::isName)
+                        .map(name -> RowTerm.of(read, column(name).name())));
     }
 
     /** A column in a condition. */

@@ -134,7 +134,9 @@ final class Aggregation {
             case MEDIAN, PERCENTILE -> rounded(sum(cells, Total.Part::sum), DOUBLE);
             case STDEV, RMS, DURATION, INTEGRAL -> {
                 Value total = sum(cells, 1);
-                yield total.number().map(number -> rounded(number, MEAN_OF_DOUBLES)).orElse(total);
+                yield total.number()
+                        .map(number -> rounded(number, MEAN_OF_DOUBLES))
+                        .orElse(total);
             }
             case ONLY -> only(extremes(cells).map(input.term()::value));
         };

@@ -10,11 +10,11 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.totals.query.CountedTimes;
 import io.landfall.totals.query.PartQuery;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +66,13 @@ final class CellQuery {
      *
      * @param length a unit of {@code date_trunc}, if cells must not be longer
      */
-    CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns, Optional<CellFilter> filter, Days days, Optional<String> length) {
+    CellQuery(
+            DatasetRows rows,
+            List<Aggregate> aggregates,
+            List<String> columns,
+            Optional<CellFilter> filter,
+            Days days,
+            Optional<String> length) {
         this.rows = rows;
         this.days = days;
         this.length = length;
@@ -82,7 +88,11 @@ final class CellQuery {
                     .forEach(term -> keys.put(term, measured(term)));
             aggregate.scan().stream().flatMap(Scan::keys).forEach(term -> keys.put(term, measured(term)));
         }
-        this.inputs = aggregates.stream().filter(each -> each.scan().isEmpty()).map(Input::of).distinct().toList();
+        this.inputs = aggregates.stream()
+                .filter(each -> each.scan().isEmpty())
+                .map(Input::of)
+                .distinct()
+                .toList();
     }
 
     /** Whether the order of the file says which row is first. The times of a run may repeat, or pass midnight. */
@@ -102,7 +112,9 @@ final class CellQuery {
                                 Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : year()),
                                 keys.values().stream())
                         .toList(),
-                inputs.stream().map(input -> terms(input, measured(input.term()))).toList());
+                inputs.stream()
+                        .map(input -> terms(input, measured(input.term())))
+                        .toList());
         List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (maxCells + 1));
         return found.size() > maxCells
                 ? Optional.empty()
@@ -118,16 +130,12 @@ final class CellQuery {
      * @param senderKey equal for the senders that no group or filter distinguishes
      */
     Optional<List<Cell>> readMerged(UnaryOperator<String> senderKey) {
-        return mergedBy(
-                dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, MAX_CELLS);
+        return mergedBy(dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, MAX_CELLS);
     }
 
     /** The same for some senders. Several leave room in the heap for the totals of the others. */
     Optional<List<Cell>> readSenders(Set<String> senders) {
-        return mergedBy(
-                UnaryOperator.identity(),
-                senders::contains,
-                senders.size() > 1 ? MAX_CELLS / 2 : MAX_CELLS);
+        return mergedBy(UnaryOperator.identity(), senders::contains, senders.size() > 1 ? MAX_CELLS / 2 : MAX_CELLS);
     }
 
     /** Whether each sender has first or last values of its own, and so needs its own cells. */
@@ -135,10 +143,7 @@ final class CellQuery {
         return hasFewTimes() || inputs.stream().map(Input::measure).anyMatch(rows.rules()::takesOneTime);
     }
 
-    private Optional<List<Cell>> mergedBy(
-            UnaryOperator<String> senderKey,
-            Predicate<String> isRead,
-            int maxCells) {
+    private Optional<List<Cell>> mergedBy(UnaryOperator<String> senderKey, Predicate<String> isRead, int maxCells) {
         TotalRules rules = rows.rules();
         Map<String, List<String>> alike = new HashMap<>();
         rows.files().forEach((id, file) -> {
@@ -181,7 +186,8 @@ final class CellQuery {
         if (term.type() == RowTerm.Type.TEXT || !isChannel(column)) {
             return cell;
         }
-        String isMissing = Placeholders.of(rows.rules().contract()).sql(column, rows.floating(column), rows.doubleType());
+        String isMissing =
+                Placeholders.of(rows.rules().contract()).sql(column, rows.floating(column), rows.doubleType());
         return "(CASE WHEN NOT " + isMissing + " THEN " + cell + " END)";
     }
 
@@ -203,7 +209,8 @@ final class CellQuery {
     List<String> literals(Cell cell) {
         return Stream.concat(
                         Stream.of("DATE '" + cell.day().orElse(NO_DAY) + "'"),
-                        texts().map(term -> rows.literal(HexFormat.of().formatHex(cell.key(term).getBytes(StandardCharsets.UTF_8)))))
+                        texts().map(term -> rows.literal(
+                                HexFormat.of().formatHex(cell.key(term).getBytes(StandardCharsets.UTF_8)))))
                 .toList();
     }
 

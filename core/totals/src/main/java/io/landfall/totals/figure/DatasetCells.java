@@ -18,8 +18,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,8 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The cells that were read of one dataset. It gives the value of an aggregate in a line of a table. */
@@ -98,7 +98,9 @@ final class DatasetCells {
                 rows,
                 inputs,
                 needed.stream().flatMap(group -> wanted.columns(group).stream()).toList(),
-                merging, days, period);
+                merging,
+                days,
+                period);
         boolean bySender = groups.contains(FigureTable.SENDER) || named.contains(FigureTable.SENDER);
         UnaryOperator<String> senderKey = bySender
                 ? UnaryOperator.identity()
@@ -107,8 +109,7 @@ final class DatasetCells {
         Optional<List<Cell>> read = needsFiles ? query.read() : query.readMerged(senderKey);
         // Counted cells have lost the dates that a mean over periods needs.
         this.counted = read.isEmpty() && !needsFiles && !rules.hasMeansOverPeriods() && query.dependsOnSenders()
-                ? new CountedCells(rows, inputs, groups, senderKey)
-                        .read(query::readSenders)
+                ? new CountedCells(rows, inputs, groups, senderKey).read(query::readSenders)
                 : Optional.empty();
         List<String> times = groups.stream().filter(ReportPlan.TIMES::contains).toList();
         read = read.or(() -> counted.map(sums -> sums.by(times)));
@@ -230,7 +231,8 @@ final class DatasetCells {
     /** Present if an aggregate has no value in a line, whatever its rows are. */
     private Optional<Value> absent(Aggregate aggregate, Selection line) {
         // Two unknown senders are not the same one.
-        boolean lacksSender = !keys.isOwn() && "".equals(chosen(aggregate, line).keys().get(FigureTable.SENDER));
+        boolean lacksSender =
+                !keys.isOwn() && "".equals(chosen(aggregate, line).keys().get(FigureTable.SENDER));
         return lack.or(() -> severalYears(aggregate, line))
                 .or(() -> Optional.ofNullable(unclear.get(line.period()))
                         .map(file -> Message.of("figure.undated").with("file", file)))
@@ -253,13 +255,16 @@ final class DatasetCells {
             Selection chosen = chosen(aggregate, line);
             Optional<Value> absent = absent(aggregate, line)
                     .or(() -> unknownGroups(chosen).stream().findAny().map(any -> unmatched()));
-            values.add(absent.isPresent()
-                    ? absent::get
-                    : scanning.add(find(aggregate, aggregation, chosen), arguments.get(values.size())));
+            values.add(
+                    absent.isPresent()
+                            ? absent::get
+                            : scanning.add(find(aggregate, aggregation, chosen), arguments.get(values.size())));
         }
-        List<Value> gaps = aggregate.gaps().map(count -> scan(count, lines, arguments)).orElse(List.of());
+        List<Value> gaps =
+                aggregate.gaps().map(count -> scan(count, lines, arguments)).orElse(List.of());
         return IntStream.range(0, lines.size())
-                .mapToObj(i -> !gaps.isEmpty() && gaps.get(i).number().orElse(BigDecimal.ZERO).signum() > 0
+                .mapToObj(i -> !gaps.isEmpty()
+                                && gaps.get(i).number().orElse(BigDecimal.ZERO).signum() > 0
                         ? new Value.Missing(Message.of("figure.partly-empty"))
                         : values.get(i).get())
                 .toList();

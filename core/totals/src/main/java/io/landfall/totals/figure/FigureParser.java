@@ -60,7 +60,8 @@ final class FigureParser {
             throw new FormulaException(Message.of("figure.too-long"));
         }
         Node root = Parser.parse(formula);
-        Map<Node, Figure.Leaf> leaves = part(root, own, Map.of(), any -> Optional.empty()).leaves();
+        Map<Node, Figure.Leaf> leaves =
+                part(root, own, Map.of(), any -> Optional.empty()).leaves();
         return new Figure(formula, root, leaves, own, others, List.copyOf(notes));
     }
 
@@ -70,7 +71,8 @@ final class FigureParser {
      * @param named what the aggregate around it names; that also holds for the aggregates of the same dataset in the part
      * @param columns gives the names that are columns of the aggregate around it
      */
-    Figure part(Node root, DatasetContract around, Map<String, String> named, Function<Node, Optional<RowTerm>> columns) {
+    Figure part(
+            Node root, DatasetContract around, Map<String, String> named, Function<Node, Optional<RowTerm>> columns) {
         Map<Node, Figure.Leaf> leaves = new LinkedHashMap<>();
         Evaluator.check(root, node -> {
             if (!isLeaf(node)) {
@@ -80,10 +82,13 @@ final class FigureParser {
                 throw node.mistake(Message.of("figure.too-long"));
             }
             if (isName(node)) {
-                leaves.put(node, columns.apply(node).<Figure.Leaf>map(Figure.OfCell::new).orElseGet(() -> bare(node)));
+                leaves.put(
+                        node,
+                        columns.apply(node).<Figure.Leaf>map(Figure.OfCell::new).orElseGet(() -> bare(node)));
             } else if (isAggregate(node)) {
                 AggregateParser parser = parserOf(node);
-                leaves.put(node, parser.call(node, parser.read().dataset().equals(around.dataset()) ? named : Map.of()));
+                leaves.put(
+                        node, parser.call(node, parser.read().dataset().equals(around.dataset()) ? named : Map.of()));
             } else {
                 node.require(0, 0);
                 leaves.put(node, new Figure.FileName());
@@ -156,13 +161,17 @@ final class FigureParser {
 
     /** The first column of an aggregate says which dataset it reads. */
     private AggregateParser parserOf(Node aggregate) {
-        Stream<Node> names = isName(aggregate) ? Stream.of(aggregate) : aggregate.parts().stream().flatMap(FigureParser::leaves).filter(FigureParser::isName);
+        Stream<Node> names = isName(aggregate)
+                ? Stream.of(aggregate)
+                : aggregate.parts().stream().flatMap(FigureParser::leaves).filter(FigureParser::isName);
         return new AggregateParser(own, names.findFirst().map(this::datasetOf).orElse(own), this);
     }
 
     /** The outermost leaves, and the calls of SECONDS beside them. */
     static Stream<Node> leaves(Node node) {
-        return isLeaf(node) || isCall(node, "SECONDS") ? Stream.of(node) : node.parts().stream().flatMap(FigureParser::leaves);
+        return isLeaf(node) || isCall(node, "SECONDS")
+                ? Stream.of(node)
+                : node.parts().stream().flatMap(FigureParser::leaves);
     }
 
     static Stream<Node> names(Node node) {

@@ -76,7 +76,8 @@ public final class FigureTable {
         this.days = days;
         this.datasets = datasets;
         this.own = Objects.requireNonNull(datasets.get(rows.rules().contract().dataset()));
-        this.ownFiles = rows.files().values().stream().map(DatasetRows.File::key).collect(Collectors.toSet());
+        this.ownFiles =
+                rows.files().values().stream().map(DatasetRows.File::key).collect(Collectors.toSet());
         this.filters = filters;
     }
 
@@ -97,8 +98,11 @@ public final class FigureTable {
         Map<String, DatasetCells> datasets = new HashMap<>();
         boolean needsFiles = groups.contains(FILE)
                 || !aggregates.isEmpty()
-                || figures.stream().anyMatch(figure -> !figure.parameters().isEmpty() || figure.all(Figure.FileName.class).findAny().isPresent())
-                || own.stream().anyMatch(each -> each.kind().isEnd() || each.scan().isPresent());
+                || figures.stream()
+                        .anyMatch(figure -> !figure.parameters().isEmpty()
+                                || figure.all(Figure.FileName.class).findAny().isPresent())
+                || own.stream()
+                        .anyMatch(each -> each.kind().isEnd() || each.scan().isPresent());
         datasets.put(
                 contract.dataset(), new DatasetCells(contract, rows, own, groups, filter, days, period, needsFiles));
         List<String> matched = new ArrayList<>(groups);
@@ -176,7 +180,8 @@ public final class FigureTable {
                 .map(line -> new Line(
                         line.keys,
                         IntStream.range(0, figures.size())
-                                .mapToObj(i -> refusals.get(i).orElseGet(() -> line.value(figures.get(i), Optional.empty())))
+                                .mapToObj(i ->
+                                        refusals.get(i).orElseGet(() -> line.value(figures.get(i), Optional.empty())))
                                 .toList()))
                 .sorted(order(groups))
                 .toList();
@@ -263,7 +268,8 @@ public final class FigureTable {
                     part,
                     node -> !takesSums && dividesSumAndMean(figure, node)
                             ? Optional.of(value(figure, node, true, cell))
-                            : Optional.ofNullable(figure.leaves().get(node)).map(leaf -> value(leaf, node, takesSums, cell)));
+                            : Optional.ofNullable(figure.leaves().get(node))
+                                    .map(leaf -> value(leaf, node, takesSums, cell)));
         }
 
         private Value value(Figure.Leaf leaf, Node node, boolean takesSums, Optional<Cell> cell) {
@@ -277,11 +283,15 @@ public final class FigureTable {
                 return column.term().value(cell.orElseThrow().key(column.term()));
             }
             // Each row is compared with the parameters of its own run.
-            List<Cell> ofFiles = cell.filter(one -> ownFiles.contains(one.file().key())).map(List::of).orElse(cells);
+            List<Cell> ofFiles = cell.filter(one -> ownFiles.contains(one.file().key()))
+                    .map(List::of)
+                    .orElse(cells);
             return Aggregation.only(ofFiles.stream()
                     .map(Cell::file)
                     .distinct()
-                    .map(file -> leaf instanceof Figure.FileName ? new Value.Text(file.name()) : parameter(file, node.text())));
+                    .map(file -> leaf instanceof Figure.FileName
+                            ? new Value.Text(file.name())
+                            : parameter(file, node.text())));
         }
 
         private Value value(Aggregate aggregate, boolean takesSums) {
@@ -295,7 +305,10 @@ public final class FigureTable {
                 List<Value> values = read.scan(
                         aggregate,
                         all.stream().map(each -> each.lineIn(read)).toList(),
-                        all.stream().<Scanning.Arguments>map(each -> (figure, cell) -> each.value(figure, Optional.of(cell))).toList());
+                        all.stream()
+                                .<Scanning.Arguments>map(
+                                        each -> (figure, cell) -> each.value(figure, Optional.of(cell)))
+                                .toList());
                 IntStream.range(0, all.size()).forEach(i -> all.get(i).known.put(aggregate, values.get(i)));
             }
             return Objects.requireNonNull(known.get(aggregate));

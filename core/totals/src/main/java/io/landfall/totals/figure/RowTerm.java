@@ -10,16 +10,16 @@ import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.HashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -88,7 +88,8 @@ record RowTerm(String pattern, Type type, boolean isExact) {
         if (node.kind() == Kind.NUMBER) {
             return number(Evaluator.literal(node));
         }
-        Optional<BigDecimal> constant = node.kind() == Kind.WORD ? constant(node).flatMap(Value::number) : Optional.empty();
+        Optional<BigDecimal> constant =
+                node.kind() == Kind.WORD ? constant(node).flatMap(Value::number) : Optional.empty();
         if (constant.isPresent()) {
             return number(constant.get());
         }
@@ -106,7 +107,8 @@ record RowTerm(String pattern, Type type, boolean isExact) {
                 .toList();
         String left = parts.get(0).pattern;
         String right = parts.get(parts.size() - 1).pattern;
-        boolean isExact = !Set.of("/", "SQRT").contains(node.text()) && parts.stream().allMatch(RowTerm::isExact);
+        boolean isExact =
+                !Set.of("/", "SQRT").contains(node.text()) && parts.stream().allMatch(RowTerm::isExact);
         String pattern = switch (node.text()) {
             case "ABS" -> "abs(" + left + ")";
             case "SQRT" -> "(CASE WHEN %1$s >= 0 THEN sqrt(%1$s) END)".formatted(left);
@@ -118,9 +120,11 @@ record RowTerm(String pattern, Type type, boolean isExact) {
         }
         if (isTest && !isExact) {
             pattern = "(CASE WHEN abs(%s - %s) <= %s * %s THEN %s ELSE %s END)"
-                    .formatted(left, right, NOISE, size(node, leaves), node.text().contains("="), pattern);
+                    .formatted(
+                            left, right, NOISE, size(node, leaves), node.text().contains("="), pattern);
         }
-        return new RowTerm(isTest ? "CAST(" + pattern + " AS INT)" : pattern, isTest ? Type.TEST : Type.NUMBER, isExact);
+        return new RowTerm(
+                isTest ? "CAST(" + pattern + " AS INT)" : pattern, isTest ? Type.TEST : Type.NUMBER, isExact);
     }
 
     /** Spark would round the products of long decimals. */
@@ -149,7 +153,9 @@ record RowTerm(String pattern, Type type, boolean isExact) {
 
     /** That of the numbers which a difference is calculated from: 100.4 - 100.1 is 0.3000000000000114. */
     private static String size(Node node, Function<Node, Optional<RowTerm>> leaves) {
-        return leaves.apply(node).isEmpty() && !node.parts().isEmpty() && node.text().matches("[-+<=>]+|ABS")
+        return leaves.apply(node).isEmpty()
+                        && !node.parts().isEmpty()
+                        && node.text().matches("[-+<=>]+|ABS")
                 ? node.parts().stream().map(part -> size(part, leaves)).collect(Collectors.joining(" + ", "(", ")"))
                 : "abs(" + translate(node, leaves).pattern + ")";
     }
@@ -165,7 +171,9 @@ record RowTerm(String pattern, Type type, boolean isExact) {
     /** Has a value in the rows in which all its columns have one. */
     RowTerm filled() {
         return new RowTerm(
-                columns().stream().map(name -> " + abs({" + name + "})").collect(Collectors.joining("", "({1}", ")")), type, false);
+                columns().stream().map(name -> " + abs({" + name + "})").collect(Collectors.joining("", "({1}", ")")),
+                type,
+                false);
     }
 
     RowTerm asNumber(Node place) {

@@ -23,7 +23,8 @@ final class RowWindows {
     RowWindows(DatasetRows rows, Collection<String> files) {
         this.rows = rows;
         this.query = "SELECT * FROM %s WHERE _file IN (%s)"
-                .formatted(rows.table(), files.stream().map(id -> "'" + id + "'").collect(Collectors.joining(", ")));
+                .formatted(
+                        rows.table(), files.stream().map(id -> "'" + id + "'").collect(Collectors.joining(", ")));
     }
 
     /** A query for the rows, with all columns that were added so far. */

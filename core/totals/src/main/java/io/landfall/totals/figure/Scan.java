@@ -60,6 +60,9 @@ record Scan(List<Test> tests, List<Figure> arguments, BigDecimal share, Optional
 
     /** Whether it looks for the row of another aggregate, as in {@code [x] = MAX([x])}. */
     boolean followsAggregate() {
-        return arguments.stream().flatMap(figure -> figure.all(Aggregate.class)).findAny().isPresent();
+        return arguments.stream()
+                .flatMap(figure -> figure.all(Aggregate.class))
+                .findAny()
+                .isPresent();
     }
 }

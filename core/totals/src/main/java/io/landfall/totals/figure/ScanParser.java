@@ -49,13 +49,15 @@ final class ScanParser {
     Scan scan(List<Node> conditions, Optional<Node> share, Optional<Node> ofRun) {
         conditions.forEach(aggregate::requireRows);
         List<Scan.Test> tests = conditions.stream().map(this::test).toList();
-        return new Scan(tests, List.copyOf(arguments), share.map(ScanParser::share).orElse(HALF), ofRun.map(this::figure));
+        return new Scan(
+                tests, List.copyOf(arguments), share.map(ScanParser::share).orElse(HALF), ofRun.map(this::figure));
     }
 
     private Scan.Test test(Node node) {
         if (node.kind() == Kind.WORD && Set.of("AND", "OR", "NOT").contains(node.text())) {
             node.require(1, node.text().equals("NOT") ? 1 : Integer.MAX_VALUE);
-            return new Scan.Joined(node.text(), node.parts().stream().map(this::test).toList());
+            return new Scan.Joined(
+                    node.text(), node.parts().stream().map(this::test).toList());
         }
         if (isOfNumbers(node) && AggregateParser.isComparison(node)) {
             return new Scan.Holds(term(node, aggregate::term));
@@ -73,7 +75,10 @@ final class ScanParser {
         List<Node> ofRows = aggregate.ofRows(node).toList();
         return !ofRows.isEmpty()
                 && node.parts().stream().noneMatch(side -> side.kind() == Kind.TEXT)
-                && ofRows.stream().filter(FigureParser::isName).map(aggregate::column).allMatch(Recording::isNumber);
+                && ofRows.stream()
+                        .filter(FigureParser::isName)
+                        .map(aggregate::column)
+                        .allMatch(Recording::isNumber);
     }
 
     private RowTerm argument(Node node) {
@@ -84,9 +89,14 @@ final class ScanParser {
     private Figure figure(Node root) {
         return aggregate
                 .figures()
-                .part(root, aggregate.read(), named, name -> Optional.of(name)
-                        .filter(aggregate::isColumn)
-                        .map(column -> RowTerm.text(aggregate.tested(column).name())));
+                .part(
+                        root,
+                        aggregate.read(),
+                        named,
+                        name -> Optional.of(name)
+                                .filter(aggregate::isColumn)
+                                .map(column ->
+                                        RowTerm.text(aggregate.tested(column).name())));
     }
 
     private static BigDecimal share(Node node) {

@@ -48,7 +48,8 @@ final class ScanQuery {
         this.aggregate = aggregate;
         this.scan = aggregate.scan().orElseThrow();
         this.members = members;
-        this.run = new RowWindows(rows, members.stream().map(Member::file).distinct().toList());
+        this.run = new RowWindows(
+                rows, members.stream().map(Member::file).distinct().toList());
     }
 
     /** Runs it. A part is absent if none of its rows meets the conditions. */
@@ -67,8 +68,12 @@ final class ScanQuery {
     private Map<Integer, Result> totals() {
         CellQuery.Input input = CellQuery.Input.of(aggregate);
         List<PartQuery.Input> inputs = new ArrayList<>();
-        boolean holds = aggregate.kind().isEnd() && isRecording() && !scan.tests().isEmpty() && aggregate.term().type() == RowTerm.Type.NUMBER;
-        // A slow channel gives its last reading. Unless the row is that of another aggregate, readings of the chosen rows go first.
+        boolean holds = aggregate.kind().isEnd()
+                && isRecording()
+                && !scan.tests().isEmpty()
+                && aggregate.term().type() == RowTerm.Type.NUMBER;
+        // A slow channel gives its last reading. Unless the row is that of another aggregate, readings of the chosen
+        // rows go first.
         if (!holds || !scan.followsAggregate()) {
             inputs.add(cells.terms(input, sql(aggregate.term(), UnaryOperator.identity())));
         }
@@ -76,9 +81,11 @@ final class ScanQuery {
             inputs.add(cells.terms(input, held()));
         }
         int count = inputs.size();
-        rows.time().filter(any -> aggregate.kind().isEnd()).ifPresent(time -> List.copyOf(inputs)
-                .forEach(end -> inputs.add(new PartQuery.Input(
-                        end.summary(), end.value(), end.time(), end.counted(), "", "", rows.micros(time)))));
+        rows.time()
+                .filter(any -> aggregate.kind().isEnd())
+                .ifPresent(time -> List.copyOf(inputs)
+                        .forEach(end -> inputs.add(new PartQuery.Input(
+                                end.summary(), end.value(), end.time(), end.counted(), "", "", rows.micros(time)))));
         PartQuery query = new PartQuery(List.of("_part"), inputs);
         return rows.select(query.sql(chosen(UnaryOperator.identity()))).stream()
                 .map(query::read)
@@ -114,8 +121,8 @@ final class ScanQuery {
         String value = number();
         String seconds = run.seconds();
         RowTerm readings = aggregate.term().hasArguments() ? aggregate.term().filled() : aggregate.term();
-        String isReading =
-                run.add("%s IS NOT NULL AND %s IS NOT NULL".formatted(seconds, sql(readings, UnaryOperator.identity())));
+        String isReading = run.add(
+                "%s IS NOT NULL AND %s IS NOT NULL".formatted(seconds, sql(readings, UnaryOperator.identity())));
         String place = run.add("dense_rank() OVER (PARTITION BY _file, %s ORDER BY %s%s)"
                 .formatted(isReading, seconds, aggregate.kind() == Aggregate.Kind.DURATION ? ", _row" : ""));
         String back = isRecording() ? run.firstStepBack() : "CAST(NULL AS BIGINT)";
@@ -205,7 +212,8 @@ final class ScanQuery {
 
     private String literals(Member member) {
         Stream<String> arguments = member.arguments.stream()
-                .map(number -> number.map(known -> "'" + known.doubleValue() + "'").orElse("NULL"))
+                .map(number ->
+                        number.map(known -> "'" + known.doubleValue() + "'").orElse("NULL"))
                 .map(number -> "CAST(" + number + " AS " + rows.doubleType() + ")");
         return Stream.concat(member.keys.stream(), arguments)
                 .collect(Collectors.joining(", ", "(" + member.part + ", '" + member.file + "', ", ")"));

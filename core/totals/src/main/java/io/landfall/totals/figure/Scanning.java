@@ -61,11 +61,13 @@ final class Scanning {
                 numbers.add(value.number());
             }
             String file = cell.file().key();
-            int part = own.computeIfAbsent(List.of(aggregation.unit(cell), aggregate.kind().isEnd() ? file : ""), any -> {
-                parts.add(cell);
-                return parts.size() - 1;
-            });
-            added.add(new ScanQuery.Member(part, Objects.requireNonNull(idsByKey.get(file)), cells.literals(cell), numbers));
+            int part = own.computeIfAbsent(
+                    List.of(aggregation.unit(cell), aggregate.kind().isEnd() ? file : ""), any -> {
+                        parts.add(cell);
+                        return parts.size() - 1;
+                    });
+            added.add(new ScanQuery.Member(
+                    part, Objects.requireNonNull(idsByKey.get(file)), cells.literals(cell), numbers));
         }
         members.addAll(added);
         return () -> members.size() > MAX_MEMBERS
@@ -89,25 +91,29 @@ final class Scanning {
         }
         List<Cell> chosen = amongRuns(found).stream().map(Found::cell).toList();
         if (scan.ofRun().isPresent()) {
-            return Aggregation.only(
-                    aggregation.ends(chosen).stream().map(cell -> arguments.apply(scan.ofRun().get(), cell)));
+            return Aggregation.only(aggregation.ends(chosen).stream()
+                    .map(cell -> arguments.apply(scan.ofRun().get(), cell)));
         }
         return aggregation.value(chosen, 1);
     }
 
     private Found found(Cell cell, ScanQuery.Result result) {
         return new Found(
-                new Cell(cell.file(), cell.day(), cell.keys(), Map.of(CellQuery.Input.of(aggregate), result.part())), result);
+                new Cell(cell.file(), cell.day(), cell.keys(), Map.of(CellQuery.Input.of(aggregate), result.part())),
+                result);
     }
 
     /** Of equal extremes in several runs, the earliest or the latest one counts, if all have dates. */
     private List<Found> amongRuns(List<Found> found) {
-        if (!scan.followsAggregate() || found.isEmpty() || found.stream().anyMatch(each -> each.result.micros().isEmpty())) {
+        if (!scan.followsAggregate()
+                || found.isEmpty()
+                || found.stream().anyMatch(each -> each.result.micros().isEmpty())) {
             return found;
         }
         Comparator<Long> order =
                 aggregate.kind() == Aggregate.Kind.FIRST ? Comparator.naturalOrder() : Comparator.reverseOrder();
-        Optional<Long> end = found.stream().flatMap(each -> each.result.micros().stream()).min(order);
+        Optional<Long> end =
+                found.stream().flatMap(each -> each.result.micros().stream()).min(order);
         return found.stream().filter(each -> each.result.micros().equals(end)).toList();
     }
 

@@ -31,7 +31,7 @@ final class FunctionsPage {
                         fields[2],
                         Markdown.codes(Stream.of(names).skip(1)));
                 if (fields.length > 3) {
-                    assertThat(isFigure(names[0] + "([Pressure]; \"hold\")"))
+                    assertThat(isFigure(names[0] + "(" + values(names[0], "[Pressure]", "0.9") + "\"hold\")"))
                             .as(line)
                             .isTrue();
                     overRows.put(names[0], fields[3]);
@@ -44,9 +44,19 @@ final class FunctionsPage {
                 .block(
                         "In a [figure](reports/figures.md), these functions go over the rows of a run, a period or a group.")
                 .table("function", "gives");
-        overRows.forEach((name, result) -> page.row(Markdown.code(name + "(column; condition; …)"), result));
+        overRows.forEach((name, result) ->
+                page.row(Markdown.code(name + "(" + values(name, "column", "share") + "condition; …)"), result));
         return page.block("Around them, a figure can use " + Markdown.codes(ofValues.stream()) + ".")
                 .block("`SUM`, `AVERAGE`, `MIN` and `MAX` also take several results: `MAX(SUM([Profit]); 0)`.");
+    }
+
+    /** What stands before the conditions of an aggregate. */
+    private static String values(String function, String column, String share) {
+        return switch (function) {
+            case "DURATION" -> "";
+            case "PERCENTILE" -> column + "; " + share + "; ";
+            default -> column + "; ";
+        };
     }
 
     private static boolean isFigure(String formula) {
