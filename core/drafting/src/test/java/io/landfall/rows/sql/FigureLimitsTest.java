@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -146,6 +147,44 @@ class FigureLimitsTest {
                 .containsExactly("pass", "pass");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            number | %d
+            time | 10:00:%02d
+            timestamp, logicalTypeOptions: {defaultTimezone: Asia/Tokyo} | 2026-03-01T10:00:%02d
+            """)
+    void judgesFiguresOverTime(String type, String time) throws Exception {
+        DatasetContract contract = Reading.contract(COLUMNS.replaceFirst("number", type), REPORT, """
+                limits: [{figure: 'INTEGRAL([Thrust]; "burn")', atLeast: '60 * [mass]'}, {figure: 'DURATION("burn")', atMost: 19},
+                  {figure: 'FIRST(SECONDS(); [Thrust] >= 0.5 * MAX([Thrust]))', atMost: 20}, {figure: 'MEDIAN([Thrust])', atMost: 19}]""");
+
+        Run run = runs.of(contract, text(40, t -> time.formatted(t) + "," + t + "," + t), MASS);
+
+        // The impulse is (39 * 39 - 20 * 20) / 2.
+        assertThat(limits(run, "verdict", "worst"))
+                .containsExactly("fail|560.5", "pass|19.0", "pass|20.0", "fail|19.5");
+    }
+
+    @Test
+    void aGapInAnInnerAggregateCountsToo() throws Exception {
+        Run run = evaluate("""
+                {figure: 'DURATION([valve] > AVERAGE([Thrust]))', atMost: 99}, {figure: 'DURATION([valve] > AVERAGE([Thrust]); "idle")', atMost: 99},
+                {figure: 'DURATION([valve] < [Mean]; "idle")', atMost: 99}""", MASS, t -> t > 24 && t < 34 ? t + "," + t + "," : whole(t));
+
+        assertThat(limits(run, "verdict")).containsExactly("not judged", "pass", "not judged");
+    }
+
+    @Test
+    void doesNotJudgeAFigureOfAChannelThatStandsStill() throws Exception {
+        DatasetContract contract =
+                motor("{figure: Mean, atMost: 999}, {figure: 'MAX([Thrust]; \"idle\")', atMost: 999}");
+        Random noise = new Random(1);
+        String text =
+                text(1000, t -> t + "," + t / 20 + "," + (t >= 500 && t < 900 ? 31.7 : noise.nextInt(10_000) / 100.0));
+
+        assertThat(limits(runs.of(contract, text), "verdict")).containsExactly("not judged", "pass");
+    }
+
     @Test
     void aRejectedRowCountsOnlyInThePhaseOfTheFigure() throws Exception {
         String limits = "{figure: Mean, atMost: 99}, {figure: 'MAX([Thrust]; \"idle\")', atMost: 99}";
@@ -203,8 +242,11 @@ class FigureLimitsTest {
 
     private static Run evaluate(String limits, Map<String, String> parameters, IntFunction<String> row)
             throws IOException, InterruptedException {
-        String text = IntStream.range(0, 40).mapToObj(row).collect(Collectors.joining("\n", "t,valve,thrust\n", "\n"));
-        return runs.of(motor(limits), text, parameters);
+        return runs.of(motor(limits), text(40, row), parameters);
+    }
+
+    private static String text(int rows, IntFunction<String> row) {
+        return IntStream.range(0, rows).mapToObj(row).collect(Collectors.joining("\n", "t,valve,thrust\n", "\n"));
     }
 
     private static String verdict(Run run) {
