@@ -1,7 +1,7 @@
 # Several recordings beside one another: all of a dataset, or those of a period. docs/reference/reports/own-forms.md explains every key.
 title:
-  en: "Recordings: {{report.title}}, {{report.from_day}} to {{report.to_day}}"
-  ru: "Записи: {{report.title}}, {{report.from_day}} – {{report.to_day}}"
+  en: "Recordings: {{report.title}}, {{period.heading}}"
+  ru: "Записи: {{report.title}}, {{period.heading}}"
 
 columns:
   time: {type: time, required: true}

@@ -1,3 +1,5 @@
+@import io.landfall.contract.internal.recording.TypedParameters
+@import java.util.List
 @import io.landfall.bot.state.file.ShownQuestion
 @import io.landfall.bot.state.file.TextColumns
 @import io.landfall.bot.text.Texts
@@ -10,6 +12,7 @@
 @else
 <div class="question">
   @template.questionText(texts = texts, question = asked.question())
+  @template.parameters(texts, asked.file(), List.of(asked.question().text()))
   @if(asked.isAboutHeaders())
     <p class="senders"><a href="/datasets/${asked.file().dataset()}/columns">${texts.get("editor.headers.open")}</a></p>
   @endif
@@ -23,7 +26,7 @@
         <%-- A sender mostly keeps its headers, so an answer for one file would bring the same question with the next. --%>
         !{boolean shouldLast = asked.isAboutHeaders() && asked.canLast(place);}
         <p class="actions">
-          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : shouldLast ? "" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
+          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : shouldLast || choice.value().equals(TypedParameters.WITHOUT) ? "" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
           @if(asked.canLast(place))
             <button class="${shouldLast ? "main" : ""}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
           @endif

@@ -10,6 +10,7 @@
       <li class="text"><bdi>${texts.said(reason)}</bdi></li>
     @endfor
   </ul>
+  @template.parameters(texts, file.file(), file.unusual())
   @if(file.countsInOtherScale())<p class="problem">${texts.get("unusual.scale", file.known().countingRows())}</p>@endif
   <p>${texts.get("unusual.advice")}</p>
   <div class="actions">

@@ -22,7 +22,7 @@
   @endif
   @template.formulas.section(texts, items, ItemKind.FORMULA, items.isRecording() ? List.of("formula", "conversion", "zeroing") : List.of("formula", "conversion"))
   @template.formulas.section(texts, items, ItemKind.RULE, List.of("rule", "list"))
-  @for(ItemKind kind : List.of(ItemKind.SPIKES, ItemKind.PHASES, ItemKind.LIMIT, ItemKind.BOUNDS))
+  @for(ItemKind kind : List.of(ItemKind.SPIKES, ItemKind.PHASES, ItemKind.LIMIT, ItemKind.BOUNDS, ItemKind.PARAMETER))
     !{boolean isUsed = !items.of(kind).isEmpty();}
     @if(items.isRecording() || (isUsed && kind != ItemKind.BOUNDS))
       @template.formulas.section(texts, items, kind, kind.equals(ItemKind.PHASES) && isUsed ? List.of() : kind.forms())

@@ -1,3 +1,4 @@
+@import io.landfall.contract.internal.formula.ParameterRule
 @import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.page.formula.ShownItems
 @import io.landfall.bot.page.formula.Vocabulary
@@ -67,6 +68,18 @@
     @template.formulas.field(texts, "atLeast", false)
     @template.formulas.field(texts, "atMost", false)
   </div>
+`)
+@template.formulas.dialog(texts = texts, name = "parameter", kind = "parameter", hasPreview = false, content = @`
+  <div class="fields">
+    <label>${texts.get("formulas.field.parameter")}<input type="text" name="parameter" list="parameter-names" required maxlength="200"></label>
+    <datalist id="parameter-names">@for(String name : items.parameterNames())<option value="${name}"></option>@endfor</datalist>
+    <label>${texts.get("formulas.field.need")}<select name="need">
+      @for(ParameterRule.Need need : ParameterRule.Need.values())<option value="${need.word()}">${texts.said(need.inWords())}</option>@endfor
+    </select></label>
+    @template.formulas.field(texts, "atLeast", false)
+    @template.formulas.field(texts, "atMost", false)
+  </div>
+  <p class="hint">${texts.get("formulas.hint.parameter")}</p>
 `)
 @template.formulas.dialog(texts = texts, name = "channels", kind = "channels", hasPreview = false, content = @`
   @template.formulas.ticks(texts, "channel", items.tickedFirst())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
@@ -12,12 +13,16 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.NamedFigure;
+import io.landfall.contract.internal.formula.ParameterRule;
+import io.landfall.contract.internal.recording.TypedParameters;
 import io.landfall.contract.internal.recording.Units;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.drafting.preview.EditRequest;
 import io.landfall.drafting.preview.FormulaRequest;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +67,7 @@ final class FormulasInTheBrowserTest {
     private static NameNodeStub hdfs;
     private static LoneBot bot;
     private static WebServer server;
+    private static volatile Map<String, String> lastArguments = Map.of();
     private static volatile ContractEditor inForce = new ContractEditor(RIG.getBytes(StandardCharsets.UTF_8));
 
     @BeforeAll
@@ -149,6 +155,39 @@ final class FormulasInTheBrowserTest {
 
         browser.await(".in-words", "не меньше 1, не больше 0,3 * [lever]");
         assertThat(inForce.contract().evaluation().limited()).containsExactly("force");
+    }
+
+    @Test
+    void requiresAParameterAndTakesItForARunThatWaits() throws Exception {
+        open("ru", "/formulas");
+        click("[data-ready] #time button");
+        fillIn("recording", "true", "time", "t", "unit", "ms");
+        apply("#add-parameter");
+        click("#add-parameter");
+        fillIn("parameter", "Масса <b>", "need", "required", "atMost", "7,5");
+        assertThat(PageFit.problems(browser, "formulas-parameter")).isEmpty();
+        apply("#parameter li");
+        browser.await("#parameter li", "обязательный, не больше 7,5");
+        click("#save");
+        browser.await(".in-words");
+        assertThat(inForce.contract().get(ContractKeys.PARAMETERS))
+                .containsExactly(new ParameterRule(
+                        "Масса <b>",
+                        ParameterRule.Need.REQUIRED,
+                        Optional.empty(),
+                        Optional.of(new BigDecimal("7.5"))));
+
+        FileRef run = new FileRef("rig", FileRef.idOf("rig", "a.csv"), 1, "a.csv");
+        bot.take(List.of(TestEvents.asks(run, TypedParameters.question(run.fileId(), List.of("Масса <b>", "Ветер")))));
+        browser.driver().get("http://127.0.0.1:" + server.port() + "/files/" + run.key());
+        browser.await(".typed-parameters input").sendKeys("4,5");
+        assertThat(PageFit.problems(browser, "question-parameters")).isEmpty();
+        click(".typed-parameters button");
+        browser.await(".tabs [aria-current][href$=files]");
+        assertThat(lastArguments)
+                .containsEntry("fileId", run.fileId())
+                .containsEntry("choice", "typed")
+                .containsEntry("parameters", "{\"Масса <b>\":\"4,5\"}");
     }
 
     @Test
@@ -367,6 +406,7 @@ final class FormulasInTheBrowserTest {
 
     private static void carryOut(StageEvent event) {
         if (event.data() instanceof EventData.Command command) {
+            lastArguments = command.arguments();
             String changes = command.arguments().getOrDefault("changes", "");
             if (command.verb().equals("edit")) {
                 save(inForce.document(), changes);

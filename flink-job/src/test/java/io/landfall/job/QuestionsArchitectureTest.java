@@ -32,7 +32,8 @@ class QuestionsArchitectureTest {
                 .that()
                 .resideOutsideOfPackage("io.landfall.reading.question")
                 .and()
-                .haveNameNotMatching("io.landfall.contract.*\\.(Question|Choices|CodeQuestion|Doubt|Unusual)")
+                .haveNameNotMatching(
+                        "io.landfall.contract.*\\.(Question|Choices|CodeQuestion|Doubt|Unusual|TypedParameters)")
                 .should()
                 .callConstructorWhere(DescribedPredicate.describe(
                         "it makes a question", call -> call.getTargetOwner().isEquivalentTo(Question.class)))

@@ -195,6 +195,53 @@ class OwnFormsTest {
     }
 
     @Test
+    void printsListsWholeAndNamesWhatARunLacks() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        run(runs);
+        String longText = "Sound. ".repeat(400).strip();
+        Map<String, String> parameters = Map.of(
+                "plan.conclusions.0",
+                "Done.",
+                "plan.conclusions.1",
+                longText,
+                "plan.conclusions.2.strut",
+                "cracked",
+                "plan.gears.left.bar",
+                "2",
+                "plan.gears.left.ok",
+                "1",
+                "plan.gears.right",
+                "3",
+                "plan.Объем",
+                "7");
+        FileRef file = runs.seal(
+                "b.csv", parameters, "SELECT 0::BIGINT AS t, 'idle' AS mode, 1e0 AS speed, 1e0 AS p", Map.of());
+        String conclusions = "Done. " + longText + " strut: cracked";
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .contains("Conclusion: " + conclusions);
+        upload(
+                "rig",
+                word(
+                        "{{[conclusions]}}",
+                        "{{conclusion}}",
+                        "{{[conclusions.0]}} {{[gears]}}",
+                        "{{[Объём]}}, {{[serial]}}, {{period}}",
+                        "{{remarks}}"),
+                "rig");
+
+        Path report = runs.report(new ReportScope.FileReport(file));
+
+        assertThat(DocumentTexts.docx(report))
+                .containsExactly(
+                        IN_DOUBT,
+                        conclusions,
+                        conclusions,
+                        "Done. left: (bar: 2; ok: 1); right: 3",
+                        "7, –, –",
+                        "b.csv: Missing parameters: serial.");
+    }
+
+    @Test
     void aProtocolIsTheReportOfEachRun() throws IOException {
         TestRuns runs = new TestRuns(folder);
         FileRef file = run(runs);

@@ -1,8 +1,11 @@
 package io.landfall.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.internal.recording.RunDate;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;
@@ -14,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
@@ -117,6 +121,41 @@ class RunReportsTest {
             assertThat(workbook.getSheet("Channels"))
                     .anyMatch(row -> String.valueOf(row.getCell(4)).equals(Double.toString(8.0 / 3)));
         }
+    }
+
+    @Test
+    void aRunWithoutADateIsInNoPeriod() throws Exception {
+        runs.declare(COLUMNS, "columns: {time: t}", "");
+        Message lack = Message.of("parameter.missing").with("names", List.of("mass"));
+        FileRef undated = runs.seal(
+                "b.csv",
+                Map.of(),
+                PULL,
+                Map.of(),
+                Message.of("unusual.parameter").with("problem", lack));
+        Optional<LocalDate> first = Optional.of(LocalDate.of(2000, 1, 1));
+        Optional<LocalDate> last = Optional.of(LocalDate.of(2100, 1, 1));
+
+        Path own = runs.report(new ReportScope.FileReport(undated));
+        assertThat(DocumentTexts.docx(own))
+                .containsSubsequence("Missing parameters: mass.", "Contents")
+                .noneMatch(line -> line.startsWith("Date:"));
+        assertThat(Json.read(Files.readAllBytes(Path.of(own.toString().replace(".docx", ".json"))), JsonNode.class)
+                        .findValue("undated")
+                        .asBoolean())
+                .isTrue();
+        assertThatThrownBy(() -> runs.report(TestWarehouse.period("rig", first, last, "c-1")))
+                .hasMessageContaining("in no period: b.csv");
+
+        runs.seal("a.csv", "2026-02-03", PULL, Map.of());
+        assertThat(DocumentTexts.docx(runs.report(TestWarehouse.period("rig", first, last, "c-2"))))
+                .filteredOn(line -> line.contains("b.csv"))
+                .singleElement()
+                .asString()
+                .contains("in no period: b.csv");
+        assertThat(DocumentTexts.docx(
+                        runs.report(TestWarehouse.period("rig", Optional.empty(), Optional.empty(), "c-3"))))
+                .contains("Period: 2026-02-03", "Without a date: b.csv.", "b.csv: Missing parameters: mass.");
     }
 
     @Test

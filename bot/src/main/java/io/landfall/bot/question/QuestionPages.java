@@ -14,13 +14,19 @@ import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.file.ShownQuestion;
 import io.landfall.contract.command.Request;
+import io.landfall.contract.internal.recording.TypedParameters;
+import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The page of the open questions, and the route that takes an answer from any page. */
 public final class QuestionPages implements WebFeature {
+    /** Begins the name of a parameter's field. */
+    public static final String FIELD = "parameter:";
+
     private static final int MAX_QUESTIONS = 50;
 
     private final Database database;
@@ -42,6 +48,7 @@ public final class QuestionPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/questions", this::openQuestions);
         routes.post("/files/{key}/answer/{action}", this::answer);
+        routes.post("/files/{key}/parameters", this::typeParameters);
     }
 
     private void openQuestions(Context context) {
@@ -50,10 +57,30 @@ public final class QuestionPages implements WebFeature {
         Pages.show(context, "questions", Map.of("questions", open, "datasets", datasets));
     }
 
-    private void answer(Context context) throws IOException, InterruptedException {
+    private FileState file(Context context) {
         String key = context.pathParam("key");
-        FileState state = database.inTransaction(transaction -> files.find(transaction, key))
+        return database.inTransaction(transaction -> files.find(transaction, key))
                 .orElseThrow(() -> new NotFoundResponse(key));
+    }
+
+    /** The fields have the names of the parameters after a prefix. Empty ones stay missing. */
+    private void typeParameters(Context context) throws IOException, InterruptedException {
+        FileRef file = file(context).file();
+        Map<String, String> values = new TreeMap<>();
+        context.formParamMap().forEach((field, texts) -> {
+            if (field.startsWith(FIELD) && !texts.get(0).isBlank()) {
+                values.put(field.substring(FIELD.length()), texts.get(0));
+            }
+        });
+        if (values.isEmpty()) {
+            context.status(HttpStatus.BAD_REQUEST).result(Pages.texts(context).get("parameters.empty"));
+        } else {
+            commands.answer(context, TypedParameters.request(file.dataset(), file.fileId(), values));
+        }
+    }
+
+    private void answer(Context context) throws IOException, InterruptedException {
+        FileState state = file(context);
         String action = context.pathParam("action");
         Optional<Request> request = AnswerButton.request(state, action);
         if (request.isPresent()) {

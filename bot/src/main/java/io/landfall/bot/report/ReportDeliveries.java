@@ -90,7 +90,10 @@ public final class ReportDeliveries implements DeliveryReaction {
         HtmlText caption =
                 new HtmlText(texts).text("📊 ").sentence(report.title()).line();
         caption.dataset(datasets.title(report.dataset())).text(" · ");
-        caption.say("period", texts.day(report.from()), texts.day(report.to()));
+        caption.text(
+                report.undated()
+                        ? texts.get("report.undated")
+                        : texts.get("period", texts.day(report.from()), texts.day(report.to())));
         if (report.revision() > 1 && !PeriodCommands.isDraft(report.commandId())) {
             caption.line().say("report.revision", report.revision());
         }

@@ -31,7 +31,10 @@ public final class ReportRequests {
         return report.commandId()
                 .flatMap(id -> recorded(transaction, id))
                 .map(given -> given.with(Argument.FORM, report.form()))
-                .orElse(request.with(Argument.FROM, report.from()).with(Argument.TO, report.to()));
+                .orElse(
+                        report.undated()
+                                ? request
+                                : request.with(Argument.FROM, report.from()).with(Argument.TO, report.to()));
     }
 
     /** Whether a command is known to have left the choice of the form to the dataset. */

@@ -48,7 +48,7 @@ final class TakenNames {
     }
 
     private boolean isCompanion(String name) {
-        return contract.arrival().companions().stream().anyMatch(companion -> name.endsWith(companion.suffix()));
+        return contract.arrival().companionSuffixes().stream().anyMatch(name::endsWith);
     }
 
     private boolean matches(List<String> globs, String path) {

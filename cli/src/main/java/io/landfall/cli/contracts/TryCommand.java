@@ -9,7 +9,10 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.recording.ExpectedParameters;
+import io.landfall.contract.internal.recording.TypedParameters;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Statement;
@@ -239,6 +242,23 @@ public final class TryCommand implements Callable<Integer> {
         }
     }
 
+    /** The forms of the dataset are not known here, so only what the contract expects is checked. */
+    private static Inspection withParameterNotes(
+            DatasetContract contract, ContractTrial.SourceFile file, Inspection inspection) throws IOException {
+        Map<String, String> parameters = file.landed(contract, inspection).parameters();
+        ExpectedParameters expected = ExpectedParameters.of(contract, List.of());
+        List<String> required = expected.required(parameters);
+        if (!required.isEmpty()) {
+            throw new UnreadableFileException(
+                    TypedParameters.question(FileRef.idOf(contract.dataset(), file.name()), required));
+        }
+        Inspection noted = inspection;
+        for (Message problem : expected.problems(parameters)) {
+            noted = noted.withNote(problem);
+        }
+        return noted;
+    }
+
     private Outcome outcome(DatasetContract declared, String name, Map<String, String> answers)
             throws WrongInputException, IOException {
         long rows = shown.equals("all") ? Long.MAX_VALUE : Long.parseLong(shown);
@@ -263,7 +283,8 @@ public final class TryCommand implements Callable<Integer> {
                 }
             }
             ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
-            ContractTrial trial = ContractTrial.of(contract, file, file.dated(contract, inspection, answers), rows);
+            Inspection dated = withParameterNotes(contract, file, file.dated(contract, inspection, answers));
+            ContractTrial trial = ContractTrial.of(contract, file, dated, rows);
             return new Outcome(
                     name,
                     Optional.of(trial),

@@ -8,6 +8,7 @@ import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.OpenFiles;
+import io.landfall.contract.internal.recording.TypedParameters;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.reading.Question;
@@ -71,6 +72,12 @@ public final class AnswerCommand implements Callable<Integer> {
             description = "Take back the answers of --file, or all answers to --question. The files ask again.")
     private boolean undo;
 
+    @Option(
+            names = "--parameter",
+            paramLabel = "name=value",
+            description = "A parameter that the run --file lacks. May be repeated.")
+    private Map<String, String> parameters = new TreeMap<>();
+
     @Option(names = "--json", description = "Print the list as JSON.")
     private boolean json;
 
@@ -89,7 +96,7 @@ public final class AnswerCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
         Installation installation = context.installation();
-        boolean lists = choice.isEmpty() && !undo;
+        boolean lists = choice.isEmpty() && !undo && parameters.isEmpty();
         if (!lists) {
             AnswerOptions.checkRunning(installation);
         }
@@ -102,6 +109,14 @@ public final class AnswerCommand implements Callable<Integer> {
         if (lists) {
             print(listing(hdfs, fileId));
             return 0;
+        }
+        if (!parameters.isEmpty()) {
+            return answer.ask(
+                    context,
+                    installation,
+                    "answer",
+                    TypedParameters.request(DatasetLookup.of(hdfs, dataset), fileId, parameters)
+                            .arguments());
         }
         arguments.putAll(
                 Map.of("fileId", fileId, "question", question, "choice", choice, "lasting", lasting ? "true" : ""));
@@ -118,6 +133,9 @@ public final class AnswerCommand implements Callable<Integer> {
         }
         if (undo && (!choice.isEmpty() || (file.isEmpty() && question.isEmpty()))) {
             throw Refusal.wrongInput("--undo needs --file or --question, and no answer");
+        }
+        if (!parameters.isEmpty() && (file.isEmpty() || undo || json || !choice.isEmpty())) {
+            throw Refusal.wrongInput("--parameter needs --file, and no answer, --undo or --json");
         }
         if (lasting && choice.isEmpty()) {
             throw Refusal.wrongInput("--from-now-on needs a dataset and an answer; ./landfall answer lists them");

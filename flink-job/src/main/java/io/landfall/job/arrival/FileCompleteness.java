@@ -185,7 +185,8 @@ final class FileCompleteness {
         List<String> missing = new ArrayList<>();
         String stem = CompanionNames.dataStem(name);
         for (Companion companion : rules.arrival().companions()) {
-            Found found = NameSpellings.of(stem + companion.suffix()).stream()
+            Found found = rules.arrival().suffixesOf(companion).stream()
+                    .flatMap(suffix -> NameSpellings.of(stem + suffix).stream())
                     .filter(sides::containsKey)
                     .findFirst()
                     .map(sides::get)
@@ -305,7 +306,9 @@ final class FileCompleteness {
             });
             return rules.arrival().companions().stream()
                     .filter(Companion::required)
-                    .allMatch(companion -> names.stream().anyMatch(name -> name.endsWith(companion.suffix())));
+                    .map(rules.arrival()::suffixesOf)
+                    .allMatch(suffixes ->
+                            names.stream().anyMatch(name -> suffixes.stream().anyMatch(name::endsWith)));
         } catch (IOException e) {
             scan.unread();
             return false;

@@ -1,7 +1,6 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.ArrivalRules;
-import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.CsvDialect.Trailer;
 import io.landfall.contract.dataset.DatasetContract;
@@ -13,6 +12,7 @@ import io.landfall.contract.text.Glob;
 import io.landfall.rows.inspection.ChecksumFile;
 import io.landfall.rows.validation.RuleScreen;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -207,23 +207,17 @@ public final class FolderRules {
         if (senders.matches(exclude, folder + name)) {
             return Role.EXCLUDED;
         }
-        if (companion(name).isPresent()) {
+        if (companionSuffix(name).isPresent()) {
             return Role.COMPANION;
         }
         return senders.matches(include, folder + name) ? Role.DATA : Role.UNCLAIMED;
     }
 
-    /** The companion with the longest suffix that a name ends with. */
-    Optional<Companion> companion(String name) {
-        Companion found = null;
-        for (Companion each : arrival.companions()) {
-            boolean fits = name.length() > each.suffix().length() && name.endsWith(each.suffix());
-            if (fits
-                    && (found == null || each.suffix().length() > found.suffix().length())) {
-                found = each;
-            }
-        }
-        return Optional.ofNullable(found);
+    /** The longest suffix of a companion that a name ends with. */
+    Optional<String> companionSuffix(String name) {
+        return arrival.companionSuffixes().stream()
+                .filter(suffix -> name.length() > suffix.length() && name.endsWith(suffix))
+                .max(Comparator.comparingInt(String::length));
     }
 
     /** Whether a file is a zip, which may contain its companions. */

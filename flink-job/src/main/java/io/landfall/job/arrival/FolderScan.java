@@ -1,6 +1,5 @@
 package io.landfall.job.arrival;
 
-import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.NameSpellings;
@@ -211,7 +210,7 @@ final class FolderScan {
             String name = side.entry().name();
             Optional<ChecksumFile.Kind> checksum = ChecksumFile.Kind.of(name);
             if (checksum.isEmpty()) {
-                String suffix = rules.companion(name).map(Companion::suffix).orElseThrow();
+                String suffix = rules.companionSuffix(name).orElseThrow();
                 orphan(
                         side,
                         stems.contains(NameSpellings.composed(name.substring(0, name.length() - suffix.length()))));

@@ -2,9 +2,12 @@ package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
+import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.comparison.AddedConditions;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.ExpectedParameters;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
@@ -34,6 +37,7 @@ import io.landfall.rows.storage.Footers;
 import io.landfall.rows.storage.HeldParts;
 import io.landfall.rows.stored.EmptyColumn;
 import io.landfall.rows.validation.RuleScreen;
+import io.landfall.totals.mark.SavedMarks;
 import io.landfall.totals.verdict.RunVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,12 +54,14 @@ final class JudgeFiles {
     private final FileHistory history;
     private final PinnedContracts contracts;
     private final FindUnusual comparison;
+    private final SavedMarks marks;
 
     JudgeFiles(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.history = new FileHistory(hdfs);
         this.contracts = new PinnedContracts(hdfs);
         this.comparison = new FindUnusual(hdfs);
+        this.marks = new SavedMarks(new FormStore(hdfs));
     }
 
     /**
@@ -206,6 +212,7 @@ final class JudgeFiles {
         if (failure.isEmpty()) { // first, since an event has only the first notes
             entry.checks(audit.checks()).statement(audit.statement());
             notes.addAll(0, isConfirmed ? List.of() : audit.reasons());
+            expected(contract).noteIn(notes, file.parameters(), isConfirmed);
             RunVerdict.of(result.warnings()).ifPresent(run -> notes.add(0, run.note()));
         }
         entry.codedNotes(notes);
@@ -214,6 +221,11 @@ final class JudgeFiles {
         } else {
             entry.firstRejects(result.firstRejects()).supersedes(history.sealedBefore(file.file()));
         }
+    }
+
+    private ExpectedParameters expected(DatasetContract contract) throws IOException {
+        return ExpectedParameters.of(
+                contract, Recording.of(contract).isPresent() ? marks.of(contract.dataset()) : List.of());
     }
 
     private void fail(

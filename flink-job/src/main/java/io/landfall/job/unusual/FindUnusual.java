@@ -5,6 +5,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.ExpectedParameters;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -49,7 +50,8 @@ public final class FindUnusual {
     private static final String STAGE = "sealing";
 
     /** The history and the checks add these notes anew, so they are not copied from an earlier generation. */
-    private static final Set<String> NOTES_OF_OTHERS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
+    private static final Set<String> NOTES_OF_OTHERS =
+            Set.of("unusual.doubt", "unusual.repeats", "unusual.check", ExpectedParameters.REASON);
 
     private final Commits commits;
     private final FileHistory history;

@@ -18,9 +18,12 @@ public sealed interface Cell {
     /** Plain text; never interpreted as a formula or markup. */
     record Text(String text) implements Cell {
 
+        /** Several pages, such as a list of conclusions. A cell of Excel holds it also if each character takes two. */
+        private static final int MAX_LENGTH = 16_000;
+
         /** Cleans the text. */
         public Text {
-            text = PrintableText.of(text);
+            text = PrintableText.of(text, MAX_LENGTH);
         }
 
         @Override

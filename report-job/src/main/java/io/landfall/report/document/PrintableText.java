@@ -11,9 +11,13 @@ final class PrintableText {
     private PrintableText() {}
 
     static String of(String text) {
-        StringBuilder clean = new StringBuilder(Math.min(text.length(), LONGEST) + 1);
-        text.codePoints().limit(LONGEST).map(PrintableText::printable).forEach(clean::appendCodePoint);
-        if (text.codePointCount(0, text.length()) > LONGEST) {
+        return of(text, LONGEST);
+    }
+
+    static String of(String text, int maxLength) {
+        StringBuilder clean = new StringBuilder(Math.min(text.length(), maxLength) + 1);
+        text.codePoints().limit(maxLength).map(PrintableText::printable).forEach(clean::appendCodePoint);
+        if (text.codePointCount(0, text.length()) > maxLength) {
             clean.append('…');
         }
         return clean.toString().strip();

@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -456,7 +457,8 @@ public final class ReportJob implements AutoCloseable {
         ResultTable about = queries.result("report");
         if (!(about.value(0, "from_day") instanceof LocalDate first)
                 || !(about.value(0, "to_day") instanceof LocalDate to)) {
-            List<Message> omitted = queries.remarks();
+            List<Message> omitted = Stream.concat(queries.remarks().stream(), source.undatedRuns().stream())
+                    .toList();
             throw new ReportRefusedException(Message.of("report.no-rows")
                     .with("scope", request.scope())
                     .with(
@@ -492,7 +494,8 @@ public final class ReportJob implements AutoCloseable {
                 source.extent().revision(),
                 written,
                 request.command(),
-                request.onFile().isPresent() ? source.fields() : List.of());
+                request.onFile().isPresent() ? source.fields() : List.of(),
+                source.isUndated());
         return new ReportRecord(
                 ready,
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),

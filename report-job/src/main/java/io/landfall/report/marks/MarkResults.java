@@ -1,8 +1,10 @@
 package io.landfall.report.marks;
 
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.recording.ExpectedParameters;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -12,6 +14,7 @@ import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.ChannelPoints;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ResultTable;
+import io.landfall.report.query.source.FileParameters;
 import io.landfall.report.query.source.ReportSource;
 import io.landfall.totals.figure.Figure;
 import io.landfall.totals.figure.FigureTable;
@@ -65,7 +68,8 @@ final class MarkResults {
         this.isUnrounded = isUnrounded;
         this.files = source.sealed().stream().collect(Collectors.toMap(SourceFile::id, SourceFile::entry));
         ResultTable about = queries.result("report");
-        Optional<Days> days = about.value(0, "from_day") instanceof LocalDate first
+        Optional<Days> days = !source.isUndated()
+                        && about.value(0, "from_day") instanceof LocalDate first
                         && about.value(0, "to_day") instanceof LocalDate last
                 ? Optional.of(new Days(source.extent().from().orElse(source.periodStart(first)), last))
                 : Optional.empty();
@@ -101,6 +105,7 @@ final class MarkResults {
             Stream.of("outdated", "doubts")
                     .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
                     .forEach(queries::addWarning);
+            warnOfParameters(tables);
         } else {
             queries.warnOfFiles();
         }
@@ -115,6 +120,28 @@ final class MarkResults {
                 .toList();
         queries.placeRemarks(withRemarks.isEmpty() ? List.of() : showRemarks());
         withRemarks.forEach(table -> add(whole, table, lines.getOrDefault(table, List.of())));
+    }
+
+    /** A run that is older than the form has no note on what the form needs. */
+    private void warnOfParameters(List<MarkTable> tables) {
+        List<String> names = tables.stream()
+                .flatMap(table -> table.marks().stream())
+                .flatMap(mark -> mark.as(FormMark.Parameter.class))
+                .map(FormMark.Parameter::name)
+                .toList();
+        ExpectedParameters expected = ExpectedParameters.of(
+                        source.contract(),
+                        names.stream().map(FormulaText::bracketed).toList())
+                .only(names);
+        for (LedgerEntry run : values.files()) {
+            List<String> missing = new ArrayList<>(expected.missing(run.parameters()));
+            run.codedNotes().forEach(note -> missing.removeAll(ExpectedParameters.missingIn(note)));
+            if (!missing.isEmpty()) {
+                queries.addWarning(Message.of("run-report.of-run")
+                        .with("file", run.file().name())
+                        .with("problem", Message.of("parameter.missing").with("names", missing)));
+            }
+        }
     }
 
     /** Returns the remarks that the mark shows: all, or none if they would be cut. */
@@ -247,10 +274,9 @@ final class MarkResults {
             return Optional.of(values.nameOf(each.group(), line.keys().getOrDefault(each.group(), "")));
         }
         if (meaning instanceof FormMark.Fact fact && fact.word().field().isPresent()) {
-            return source.fields().stream()
-                    .filter(field -> field.name().equals(fact.word().field().get()))
-                    .map(field -> field.value().isEmpty() ? LINE_TO_WRITE_ON : field.value())
-                    .findFirst();
+            String text =
+                    new FileParameters(source).fieldText(fact.word().field().get());
+            return Optional.of(text.isEmpty() ? LINE_TO_WRITE_ON : text);
         }
         try {
             if (meaning instanceof FormMark.Parameter parameter

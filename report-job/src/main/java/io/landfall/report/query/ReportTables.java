@@ -319,8 +319,10 @@ final class ReportTables {
         for (ReportField field : fields) {
             columns = columns.add(field.name(), "string");
         }
+        FileParameters parameters = new FileParameters(source);
         Object[] values = fields.stream()
-                .map(field -> field.value().isEmpty() ? null : field.value())
+                .map(field -> parameters.fieldText(field.name()))
+                .map(text -> text.isEmpty() ? null : text)
                 .toArray();
         return spark.createDataFrame(List.of(RowFactory.create(values)), columns);
     }
@@ -413,10 +415,7 @@ final class ReportTables {
                 return List.of(days.getLocalDate(0), days.getLocalDate(1));
             }
         }
-        List<LocalDate> sealed = source.entries().stream()
-                .map(file -> source.day(file.entry()))
-                .sorted()
-                .toList();
+        List<LocalDate> sealed = source.daysOfFiles();
         return sealed.isEmpty() ? List.of() : List.of(sealed.get(0), sealed.get(sealed.size() - 1));
     }
 

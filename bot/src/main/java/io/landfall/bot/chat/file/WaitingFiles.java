@@ -90,11 +90,9 @@ public final class WaitingFiles {
         if (state.waitsFor(WaitReason.NAME)) {
             // The contract may have declared it since. Its data file may have arrived long before.
             return datasets.contract(file.dataset()).stream()
-                    .flatMap(contract -> contract.arrival().companions().stream())
-                    .filter(companion -> file.name().endsWith(companion.suffix()))
-                    .map(companion -> file.name()
-                            .substring(
-                                    0, file.name().length() - companion.suffix().length()))
+                    .flatMap(contract -> contract.arrival().companionSuffixes().stream())
+                    .filter(file.name()::endsWith)
+                    .map(suffix -> file.name().substring(0, file.name().length() - suffix.length()))
                     .anyMatch(stem -> database
                             .inTransaction(
                                     transaction -> files.arrivedNames(transaction, file.dataset(), stem, Instant.EPOCH))

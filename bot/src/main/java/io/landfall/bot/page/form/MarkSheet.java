@@ -8,6 +8,7 @@ import io.landfall.bot.state.totals.PublishedFigures;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.RunDate;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The marks of a dataset with the values that they have for its {@link FormExample}. Rows come from PostgreSQL. */
 public final class MarkSheet {
@@ -80,7 +82,7 @@ public final class MarkSheet {
         });
     }
 
-    /** A run has the days of its rows, or else the date that came with it, or else the day on which it was processed. */
+    /** A run has the days of its rows, or else the date that came with it. A table without dates has the day on which it was processed. */
     private static Optional<Days> days(DatasetContract contract, FormExample example, List<LedgerEntry> files) {
         return example.period()
                 .or(() -> example.run()
@@ -89,8 +91,9 @@ public final class MarkSheet {
                                 new Days(span.first().toLocalDate(), span.last().toLocalDate())))
                 .or(() -> files.stream()
                         .filter(any -> TotalRules.of(contract).time().isEmpty())
-                        .map(file -> RunDate.of(file.parameters())
-                                .orElse(LocalDate.ofInstant(file.sealedAt(), ZoneOffset.UTC)))
+                        .flatMap(file -> Recording.of(contract).isPresent()
+                                ? RunDate.of(file.parameters()).stream()
+                                : Stream.of(LocalDate.ofInstant(file.sealedAt(), ZoneOffset.UTC)))
                         .sorted()
                         .map(day -> new Days(day, day))
                         .reduce((first, last) -> new Days(first.first(), last.last())));

@@ -1,5 +1,6 @@
 package io.landfall.bot.page.formula;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
@@ -7,6 +8,7 @@ import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.ParameterRule;
 import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.drafting.value.CleanNames;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Turns a small form into edits of the contract. */
@@ -61,6 +64,7 @@ final class ItemEdits {
                         + item.inList(
                                 Attribute.LIMITS, form.key(), form.limitsFigure() ? item::figureLimit : item::limit);
             case BOUNDS -> item.bounds();
+            case PARAMETER -> item.inList(Attribute.PARAMETERS, form.key(), item::parameter);
             case CHANNELS -> item.channels();
         }
         return new Step(item.edits, item.subject);
@@ -219,6 +223,22 @@ final class ItemEdits {
     private void phases() {
         computedColumn();
         edits.addAll(PhaseEdits.of(subject, form, values));
+    }
+
+    private Map<String, Object> parameter() {
+        String name = form.required("parameter").replaceFirst("^\\[(.+)]$", "$1");
+        List<ParameterRule> listed = contract.get(ContractKeys.PARAMETERS);
+        int place = form.place(listed.size());
+        if (IntStream.range(0, listed.size())
+                .anyMatch(other -> other != place && listed.get(other).isAbout(name))) {
+            throw form.refusal("twice", name);
+        }
+        Map<String, Object> rule = new LinkedHashMap<>(Map.of("name", name));
+        rule.put("need", form.required("need"));
+        if (!(form.text("atLeast") + form.text("atMost")).isEmpty()) {
+            rule.putAll(range());
+        }
+        return rule;
     }
 
     private Map<String, Object> rule() {

@@ -17,6 +17,8 @@ public enum ItemKind {
     LIMIT,
     /** The minimum and maximum of a column, which reject the row. */
     BOUNDS,
+    /** What each run must or should come with. */
+    PARAMETER,
     CHANNELS;
 
     /** The names of the forms that add a step or a limit of a recording. */

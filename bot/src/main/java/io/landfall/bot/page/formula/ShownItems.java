@@ -2,6 +2,7 @@ package io.landfall.bot.page.formula;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
@@ -11,9 +12,11 @@ import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.FormulaWords;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.NamedFigure;
+import io.landfall.contract.internal.formula.ParameterRule;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.formula.Spikes;
+import io.landfall.contract.internal.recording.ExpectedParameters;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.totals.figure.Figure;
 import java.math.BigDecimal;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The formulas, steps, rules and limits of a contract: in words, and as the fields of their forms. Figures call the {@code others} by their titles. */
 public record ShownItems(Attributes values, List<DatasetContract> others, Texts texts) {
@@ -78,6 +82,10 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
                                 && column.minimum().or(column::maximum).isPresent())
                         .map(this::bounds)
                         .toList();
+            case PARAMETER ->
+                IntStream.range(0, contract().get(ContractKeys.PARAMETERS).size())
+                        .mapToObj(this::parameter)
+                        .toList();
             case CHANNELS -> Recording.of(contract()).map(this::plots).stream().toList();
         };
     }
@@ -104,6 +112,19 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
                 .ifPresent(recording -> recording.plots().forEach(name -> titles.put(name, title(name))));
         titles.putAll(channels(true));
         return titles;
+    }
+
+    /** The names to offer for a parameter: those that formulas use, and the keys that companions declare. */
+    public List<String> parameterNames() {
+        Stream<String> declared = contract().arrival().companions().stream()
+                .flatMap(companion -> companion.parameters().stream())
+                .map(parameter -> parameter.key().replaceFirst("\\.\\d+(\\..*)?$", ""));
+        return Stream.concat(
+                        ExpectedParameters.of(contract(), List.of()).rules().stream()
+                                .map(ParameterRule::name),
+                        declared)
+                .distinct()
+                .toList();
     }
 
     /** The names of the phases that the contract marks. */
@@ -220,6 +241,24 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
                         "seconds", typed(limit.seconds()),
                         "gap", limit.gap().map(this::typed).orElse(""),
                         "phase", limit.phase().orElse("")));
+    }
+
+    private Item parameter(int place) {
+        ParameterRule rule = contract().get(ContractKeys.PARAMETERS).get(place);
+        return new Item(
+                Integer.toString(place),
+                rule.name(),
+                "",
+                texts.said(rule.demand()),
+                Map.of(
+                        "parameter",
+                        rule.name(),
+                        "need",
+                        rule.need().word(),
+                        "atLeast",
+                        rule.atLeast().map(this::typed).orElse(""),
+                        "atMost",
+                        rule.atMost().map(this::typed).orElse("")));
     }
 
     private Item plots(Recording recording) {

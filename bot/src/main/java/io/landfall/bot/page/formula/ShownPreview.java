@@ -151,7 +151,8 @@ public final class ShownPreview {
             case RULE -> texts.get("formulas.gives.rule", counts.broken(), counts.empty());
             case BOUNDS -> texts.get("formulas.gives.bounds", counts.broken());
             case LIMIT -> ofLimit(result);
-            case TIME, CHANNELS, FIGURE -> throw new IllegalStateException(form.kind() + " has no preview of rows");
+            case TIME, CHANNELS, FIGURE, PARAMETER ->
+                throw new IllegalStateException(form.kind() + " has no preview of rows");
         };
         return (texts.get("formulas.gives.file", preview.file(), counts.rows()) + " " + found).strip();
     }

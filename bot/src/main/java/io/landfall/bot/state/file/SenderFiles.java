@@ -107,7 +107,8 @@ public final class SenderFiles {
     /** What a column of the dataset means, which lines its form has, and whatever involves files of others, is the owner's to decide. */
     private boolean isForSender(Transaction transaction, Question question) {
         return switch (question.kind()) {
-            case CHARSET, HEADER, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, LIST, UNSEEN_ROWS, SHEET -> true;
+            case HEADER -> !question.subject().equals(Question.PARAMETERS);
+            case CHARSET, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, LIST, UNSEEN_ROWS, SHEET -> true;
             case SECOND_TABLE -> !LineChanges.areAddedBy(question);
             case COLUMN, UNIT, PERCENT, UNUSUAL, FOREIGN_ROWS -> false;
             case SAME_ROWS -> state(transaction, question.scope()).isPresent();

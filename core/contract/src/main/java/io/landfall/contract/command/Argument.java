@@ -75,6 +75,7 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<Boolean> PART = flag("part");
     public static final Argument<String> BY = text("by", Message.of("argument.by"), VERBATIM);
     public static final Argument<String> TEXTS = text("texts", Message.of("form.argument.texts"), ANY);
+    public static final Argument<String> PARAMETERS = text("parameters", Message.of("parameter.argument"), ANY);
     public static final Argument<String> SPELLINGS = text("spellings", Message.of("cell.argument.spellings"), ANY);
     public static final Argument<String> CELLS = text("cells", Message.of("argument.cells"), ANY);
     public static final Argument<String> LINES =

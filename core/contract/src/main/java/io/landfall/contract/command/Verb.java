@@ -97,7 +97,7 @@ public enum Verb {
             SENDER,
             Message.of("verb.answer"),
             List.of(DATASET, QUESTION, CHOICE),
-            List.of(FILE_ID, LASTING, CHANGES),
+            List.of(FILE_ID, LASTING, CHANGES, Argument.PARAMETERS),
             TERMINAL),
     REOPEN(
             JOB,

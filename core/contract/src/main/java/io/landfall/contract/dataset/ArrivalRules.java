@@ -113,6 +113,20 @@ public record ArrivalRules(
                 Optional.empty());
     }
 
+    /** The endings of a companion's file, its own first. A YAML may have either of the usual two, unless another companion has that. */
+    public List<String> suffixesOf(Companion companion) {
+        String own = companion.suffix();
+        String other = own.endsWith(".yml") ? own.replaceFirst("yml$", "yaml") : own.replaceFirst("\\.yaml$", ".yml");
+        boolean isTaken =
+                other.equals(own) || companions.stream().map(Companion::suffix).anyMatch(other::equals);
+        return isTaken ? List.of(own) : List.of(own, other);
+    }
+
+    /** The endings of all companions' files. */
+    public List<String> companionSuffixes() {
+        return companions.stream().flatMap(each -> suffixesOf(each).stream()).toList();
+    }
+
     /** Whether a checksum file is required. One that exists is always checked. */
     public enum Checksum {
         /** {@code <name>.sha256} and {@code <name>.md5} are optional. */

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.ContractKey.OnChange;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.OddValues;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.internal.formula.ParameterRule;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.internal.summary.FormSection;
@@ -158,6 +159,17 @@ public final class ContractKeys {
             .withWords((contract, column) -> Message.of("edit.yes"))
             .asSource();
 
+    public static final ContractKey<List<ParameterRule>> PARAMETERS = ContractKey.ofDataset(
+                    "landfall.parameters", List.<ParameterRule>of(), ParameterRulesParser::read)
+            .withSchema(
+                    """
+                    {"type": "array", "maxItems": 200, "items": {"$ref": "#/$defs/ParameterRule"}}""", "The [parameters](datasets/recordings.md#parameters) that each run needs, and their bounds.")
+            .onChange(OnChange.KEEP_ROWS)
+            .editedAs(Field.NONE, Message.of("parameter.label"))
+            .withWords((contract, column) -> Message.all(contract.get(ContractKeys.PARAMETERS).stream()
+                    .map(ParameterRule::inWords)
+                    .toList()));
+
     /** Messages list keys in this order. */
     public static final List<ContractKey<?>> ALL = List.of(
             OPEN,
@@ -174,6 +186,7 @@ public final class ContractKeys {
             MARKS,
             FORM_SECTIONS,
             FORM_VERSIONS,
+            PARAMETERS,
             FROM_SECTION);
 
     /** The keys that say where the values of a column come from. */

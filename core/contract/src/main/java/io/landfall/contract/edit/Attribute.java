@@ -72,6 +72,8 @@ public enum Attribute {
     RULES(Message.of("formula.label.rules")),
     /** The whole list. */
     LIMITS(Message.of("formula.label.limits")),
+    /** The whole list. */
+    PARAMETERS(ContractKeys.PARAMETERS),
     /** The numbers of which each sender's first time counts. */
     FIRST(Message.of("lines.first-columns")),
     /** The numbers of which each sender's last time counts. */

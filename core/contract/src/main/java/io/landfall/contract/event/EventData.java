@@ -380,8 +380,29 @@ public sealed interface EventData {
             Optional<String> commandId,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<ReportField> fields)
+            List<ReportField> fields,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean undated)
             implements EventData {
+
+        /** Of a report whose days are those of its data. */
+        public ReportReady(
+                String reportId,
+                String dataset,
+                String form,
+                Optional<FileRef> file,
+                LocalDate from,
+                LocalDate to,
+                String title,
+                String fileName,
+                int revision,
+                List<Document> documents,
+                Optional<String> commandId,
+                List<ReportField> fields) {
+            this(
+                    reportId, dataset, form, file, from, to, title, fileName, revision, documents, commandId, fields,
+                    false);
+        }
 
         /** Begins the ids of commands that ask for reports because it is time, and not because a person wants them. */
         public static final String AUTOMATIC = "automatic-";

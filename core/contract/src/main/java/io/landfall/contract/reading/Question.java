@@ -36,6 +36,9 @@ public record Question(
     /** The subject of the question about the date of one file that states none. */
     public static final String OWN_DATE = "own-date";
 
+    /** The subject of the question of {@link Kind#HEADER} about the parameters that one run lacks. */
+    public static final String PARAMETERS = "parameters";
+
     public Question {
         choices = List.copyOf(choices);
     }
@@ -104,7 +107,7 @@ public record Question(
 
     /** Whether an answer can hold for later files. */
     public boolean canLast() {
-        return kind.canLast() && !subject.equals(OWN_DATE);
+        return kind.canLast() && !subject.equals(OWN_DATE) && !(kind == Kind.HEADER && subject.equals(PARAMETERS));
     }
 
     /** Whether only a person can answer. */

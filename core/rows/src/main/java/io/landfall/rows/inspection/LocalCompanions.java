@@ -36,10 +36,12 @@ public record LocalCompanions(Map<String, String> parameters, List<String> missi
         String stem = CompanionNames.dataStem(String.valueOf(file.getFileName()));
         CompanionParameters found = new CompanionParameters();
         for (Companion companion : declared) {
-            Path beside = file.resolveSibling(stem + companion.suffix());
-            if (Files.isRegularFile(beside)) {
-                found.add(companion.name(), stem + companion.suffix(), () -> Files.newInputStream(beside));
-            }
+            contract.arrival().suffixesOf(companion).stream()
+                    .map(suffix -> stem + suffix)
+                    .filter(name -> Files.isRegularFile(file.resolveSibling(name)))
+                    .findFirst()
+                    .ifPresent(name ->
+                            found.add(companion.name(), name, () -> Files.newInputStream(file.resolveSibling(name))));
         }
 
         for (Inspection.EntryCompanion inside : inspection.companions()) {

@@ -14,11 +14,13 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.Companion.Parameter;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.NameSpellings;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +67,7 @@ public final class ParameterFile {
             throws UnreadableFileException {
         Map<String, String> values = new TreeMap<>();
         collect(fileName, companion.name(), tree(fileName, content, charsetOfFile), values);
+        respell(values, companion);
         List<Message> problems = new ArrayList<>();
         for (Parameter parameter : companion.parameters()) {
             Optional<String> value = Optional.ofNullable(values.get(companion.name() + "." + parameter.key()));
@@ -76,6 +79,28 @@ public final class ParameterFile {
                     Message.of("companion.invalid").with("file", fileName).with("problems", problems));
         }
         return values;
+    }
+
+    /** A key with е for ё, or the reverse, gets its declared spelling, so that all files have the value under one name. */
+    private static void respell(Map<String, String> values, Companion companion) {
+        List<String> declared = companion.parameters().stream()
+                .map(parameter -> companion.name() + "." + parameter.key())
+                .toList();
+        Map<String, String> undeclared = new HashMap<>();
+        values.keySet().stream()
+                .filter(key -> !declared.contains(key))
+                .forEach(key -> undeclared.put(withoutYo(key), key));
+        for (String key : declared) {
+            if (!values.containsKey(key)) {
+                Optional.ofNullable(undeclared.remove(withoutYo(key)))
+                        .map(values::remove)
+                        .ifPresent(value -> values.put(key, value));
+            }
+        }
+    }
+
+    private static String withoutYo(String key) {
+        return NameSpellings.composed(key).replace('ё', 'е').replace('Ё', 'Е');
     }
 
     private static JsonNode tree(String fileName, byte[] content, String charsetOfFile) throws UnreadableFileException {

@@ -12,7 +12,9 @@ import io.landfall.reading.landed.Inspection.EntryCompanion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -65,11 +67,14 @@ public final class ZipContent {
         if (container.kind() != Container.Kind.ZIP) {
             return container.entries();
         }
+        Map<String, Companion> bySuffix = new LinkedHashMap<>();
+        contract.arrival().companions().forEach(each -> bySuffix.put(suffixIn(container, each), each));
         List<Container.Entry> others = new ArrayList<>();
         for (Container.Entry entry : container.entries()) {
-            Optional<Companion> companion = contract.arrival().companions().stream()
-                    .filter(each -> entry.name().endsWith(each.suffix()))
-                    .findFirst();
+            Optional<Companion> companion = bySuffix.keySet().stream()
+                    .filter(entry.name()::endsWith)
+                    .findFirst()
+                    .map(bySuffix::get);
             if (companion.isPresent()) {
                 companions.add(new EntryCompanion(companion.get(), entry.name(), content(container, entry)));
             } else {
@@ -94,6 +99,15 @@ public final class ZipContent {
                     .with("patterns", contract.arrival().include()));
         }
         return data;
+    }
+
+    /** The first of a companion's endings that an entry has. */
+    private String suffixIn(Container container, Companion companion) {
+        return contract.arrival().suffixesOf(companion).stream()
+                .filter(suffix -> container.entries().stream()
+                        .anyMatch(entry -> entry.name().endsWith(suffix)))
+                .findFirst()
+                .orElse(companion.suffix());
     }
 
     private static boolean isIncluded(List<Glob> globs, String name) {

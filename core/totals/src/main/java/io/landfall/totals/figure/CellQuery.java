@@ -147,7 +147,7 @@ final class CellQuery {
         TotalRules rules = rows.rules();
         Map<String, List<String>> alike = new HashMap<>();
         rows.files().forEach((id, file) -> {
-            if (isRead.test(file.sender()) && (rows.time().isPresent() || days.contains(Periods.day(file, rules)))) {
+            if (isRead.test(file.sender()) && (rows.time().isPresent() || Periods.isWithin(file, rules, days))) {
                 alike.computeIfAbsent(senderKey.apply(file.sender()), any -> new ArrayList<>())
                         .add("'" + id + "'");
             }

@@ -114,7 +114,7 @@ final class DatasetCells {
         List<String> times = groups.stream().filter(ReportPlan.TIMES::contains).toList();
         read = read.or(() -> counted.map(sums -> sums.by(times)));
         this.cells = read.orElse(List.of()).stream()
-                .filter(cell -> rows.time().isPresent() || days.contains(Periods.day(cell.file(), rules)))
+                .filter(cell -> rows.time().isPresent() || Periods.isWithin(cell.file(), rules, days))
                 .toList();
         this.lack = read.isEmpty()
                 ? Optional.of(Message.of("figure.many-groups").with("max", CellQuery.MAX_CELLS))

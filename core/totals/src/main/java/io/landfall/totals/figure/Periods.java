@@ -122,10 +122,10 @@ final class Periods {
         return !one.first().isAfter(other.last()) && !other.first().isAfter(one.last());
     }
 
-    /** As in reports, a file without dates has the day of its run, or else that on which it was processed. */
-    static LocalDate day(DatasetRows.File file, TotalRules rules) {
-        return Recording.of(rules.contract())
-                .flatMap(any -> RunDate.of(file.parameters()))
-                .orElse(file.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate());
+    /** As in reports, a run whose rows have no dates goes by its own date, and a table by the day on which it was processed. */
+    static boolean isWithin(DatasetRows.File file, TotalRules rules, Days days) {
+        return Recording.of(rules.contract()).isPresent()
+                ? days.hasRun(RunDate.of(file.parameters()))
+                : days.contains(file.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate());
     }
 }

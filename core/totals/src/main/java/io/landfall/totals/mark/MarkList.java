@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 public record MarkList(DatasetContract contract, Map<String, String> parameters, String language) {
 
     private static final int MAX_COMPARED_LENGTH = 200;
+    private static final Pattern LIST_ITEM = Pattern.compile("^(?!title\\.).*\\D\\.\\d+(\\.|$)");
 
     /** The parts of the list. */
     public enum Topic {
@@ -45,9 +47,7 @@ public record MarkList(DatasetContract contract, Map<String, String> parameters,
         List<Limit> limits = contract.evaluation().limits();
         Stream<String> marks = switch (topic) {
             case REPORT -> words(EnumSet.range(MarkWord.DATASET, MarkWord.REMARKS)::contains);
-            case PARAMETERS ->
-                new Parameters(parameters)
-                        .beside(contract.formulaNames()).keySet().stream().map(FormulaText::bracketed);
+            case PARAMETERS -> parameterNames().map(FormulaText::bracketed);
             case EACH_LIMIT -> words(word -> !limits.isEmpty() && (word.isOfLimit() || word == MarkWord.ROW_NUMBER));
             case ONE_LIMIT ->
                 IntStream.range(0, limits.size())
@@ -64,6 +64,15 @@ public record MarkList(DatasetContract contract, Map<String, String> parameters,
                                 .map(column -> MarkWord.EACH.in(language) + " " + name(column.name())));
         };
         return marks.toList();
+    }
+
+    /** The items of a list are not offered: a form with these would drop a further one. */
+    private Stream<String> parameterNames() {
+        Parameters all = new Parameters(parameters);
+        FormulaNames columns = contract.formulaNames();
+        return Stream.concat(all.lists(columns).stream(), all.beside(columns).keySet().stream())
+                .filter(name -> !LIST_ITEM.matcher(name).find())
+                .sorted();
     }
 
     private Stream<String> words(Predicate<MarkWord> isWanted) {

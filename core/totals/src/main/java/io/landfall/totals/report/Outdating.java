@@ -67,8 +67,7 @@ public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFile
         try {
             return history.entries(runs).entrySet().stream()
                     .filter(run -> recorded.contains(run.getKey())
-                            || days().contains(RunDate.of(run.getValue().parameters())
-                                    .orElse(LocalDate.ofInstant(run.getValue().sealedAt(), ZoneOffset.UTC))))
+                            || days().hasRun(RunDate.of(run.getValue().parameters())))
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toSet());
         } catch (FileNotFoundException e) { // without their entries, they may have any date

@@ -112,9 +112,8 @@ public final class AcceptContract implements Handler {
 
     /** Companions move first, so that no file is processed without them. */
     private Stream<String> withCompanions(ProposedContract accepted) {
-        Stream<String> companions = accepted.contract().arrival().companions().stream()
-                .flatMap(companion ->
-                        accepted.paths().stream().map(path -> CompanionNames.dataStem(path) + companion.suffix()))
+        Stream<String> companions = accepted.contract().arrival().companionSuffixes().stream()
+                .flatMap(suffix -> accepted.paths().stream().map(path -> CompanionNames.dataStem(path) + suffix))
                 .filter(inbox::has);
         return Stream.concat(companions, accepted.paths().stream());
     }

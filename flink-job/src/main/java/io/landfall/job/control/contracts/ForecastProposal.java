@@ -1,6 +1,5 @@
 package io.landfall.job.control.contracts;
 
-import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
@@ -120,14 +119,14 @@ final class ForecastProposal {
     /** Copies files with their companions. Returns how many were copied. */
     private int copyNewest(ProposedContract proposed, Path folder) throws IOException {
         List<String> paths = proposed.survey().map(Survey::paths).orElseGet(proposed::paths);
-        List<Companion> companions = proposed.contract().arrival().companions();
+        List<String> suffixes = proposed.contract().arrival().companionSuffixes();
         long room = maxBytes;
         int copied = 0;
         while (copied < Math.min(paths.size(), MAX_FILES)) {
             String path = paths.get(paths.size() - 1 - copied);
             List<String> together = new ArrayList<>(List.of(path));
-            companions.stream()
-                    .map(companion -> CompanionNames.dataStem(path) + companion.suffix())
+            suffixes.stream()
+                    .map(suffix -> CompanionNames.dataStem(path) + suffix)
                     .filter(beside -> Files.isRegularFile(FileNameCodec.path(inbox, beside), LinkOption.NOFOLLOW_LINKS))
                     .forEach(together::add);
             for (String each : together) {

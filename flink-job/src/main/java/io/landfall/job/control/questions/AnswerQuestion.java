@@ -47,6 +47,7 @@ public final class AnswerQuestion implements Handler {
     private final AnswerColumns columns;
     private final AnswerLines lines;
     private final AnswerDoubt doubts;
+    private final AnswerParameters parameters;
 
     public AnswerQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
         this.contracts = contracts;
@@ -57,6 +58,7 @@ public final class AnswerQuestion implements Handler {
         this.columns = new AnswerColumns(contracts, hdfs, kept, reading, clock);
         this.lines = new AnswerLines(hdfs, reading, clock);
         this.doubts = new AnswerDoubt(hdfs, kept, clock);
+        this.parameters = new AnswerParameters(contracts, known, reading);
     }
 
     /** A choice of an open question, with the newest entries of the files that were searched for it. */
@@ -77,6 +79,10 @@ public final class AnswerQuestion implements Handler {
         String dataset = order.dataset(contracts);
         String id = order.id();
         Planning<Given> ofAllFiles = () -> resolveInLedger(order, Optional.empty());
+        if (AnswerParameters.takes(order)) {
+            Planning<AnswerParameters.Plan> plan = () -> parameters.plan(order);
+            return parameters.carryOut(order, commands.once(id, "parameters", AnswerParameters.Plan.class, plan));
+        }
         if (AnswerColumns.takes(order)) {
             Planning<AnswerColumns.Plan> plan = () -> columns.plan(order, ofAllFiles.plan());
             return columns.carryOut(order, commands.once(id, "columns", AnswerColumns.Plan.class, plan));

@@ -118,11 +118,12 @@ final class ExamineFile {
                         inside.content(),
                         copied.claimed().modified()));
             }
+            LandCompanions.Kept kept = companions.complete(came, contract, inspection.charset());
             ExaminedFile examined = new ExaminedFile(
                     copied,
                     Optional.of(inspection),
                     Optional.empty(),
-                    companions.complete(came, contract, inspection.charset()));
+                    new CompleteParameters(claim, contract).of(copied.file(), inspection, kept));
             return raw.isEmpty() || claim.keepsLayout()
                     ? examined
                     : earlier.carryCorrections(claim, contract, examined, raw.get());

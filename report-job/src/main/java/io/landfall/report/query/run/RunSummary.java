@@ -2,6 +2,7 @@ package io.landfall.report.query.run;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.recording.ExpectedParameters;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -84,6 +85,8 @@ record RunSummary(ReportSource source, List<SourceFile> runs) {
         if (!open.isEmpty()) {
             doubts.add(Message.of("run-report.open").with("files", Phrases.first(open, MAX_FILES)));
         }
+        source.undatedRuns().ifPresent(doubts::add);
+        runs.stream().flatMap(this::parameterProblems).limit(MAX_FILES).forEach(doubts::add);
         if (runs.size() == 1) {
             shortness(runs.get(0)).ifPresent(doubts::add);
         } else {
@@ -92,6 +95,16 @@ record RunSummary(ReportSource source, List<SourceFile> runs) {
                             files -> doubts.add(Message.of("run-report.short").with("files", files)));
         }
         return doubts.stream().map(this::text).collect(Collectors.joining(" "));
+    }
+
+    private Stream<Message> parameterProblems(SourceFile run) {
+        return run.entry().codedNotes().stream()
+                .filter(ExpectedParameters::isProblem)
+                .map(note -> runs.size() == 1
+                        ? note
+                        : Message.of("run-report.of-run")
+                                .with("file", run.label())
+                                .with("problem", note));
     }
 
     private Optional<Message> shortness(SourceFile run) {

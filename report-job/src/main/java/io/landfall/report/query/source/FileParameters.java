@@ -1,6 +1,7 @@
 package io.landfall.report.query.source;
 
 import io.landfall.contract.event.ReportField;
+import io.landfall.contract.internal.formula.NestedValues;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.ledger.SourceFile;
@@ -34,8 +35,12 @@ public final class FileParameters {
     private final Map<String, String> fieldsByKey = new HashMap<>();
     private final List<Parameter> parameters = new ArrayList<>();
 
-    /** The field is empty if it fills none. */
-    private record Parameter(String file, String name, String label, String value, String field) {}
+    /** The field is empty if it fills none. {@code whole} names what fills it: the value, or a list or mapping that has the value. */
+    private record Parameter(SourceFile source, String name, String label, String value, String field, String whole) {
+        String file() {
+            return source.label();
+        }
+    }
 
     public FileParameters(ReportSource source) {
         this.source = source;
@@ -58,11 +63,18 @@ public final class FileParameters {
             Map<String, String> values = new TreeMap<>(order);
             values.putAll(entry.parameters());
             values.entrySet().removeIf(line -> listsUnits(line.getKey(), line.getValue(), units));
-            values.forEach((name, value) -> {
-                String label = label(name, entry.parameters().keySet());
-                parameters.add(new Parameter(file.label(), name, label, value, field(name, label)));
-            });
+            values.forEach((name, value) -> parameters.add(parameter(file, name, value)));
         }
+    }
+
+    private Parameter parameter(SourceFile file, String name, String value) {
+        String label = label(name, file.entry().parameters().keySet());
+        List<String> parents = NestedValues.parents(name);
+        String whole = parents.stream()
+                .filter(parent -> !field(parent, "").isEmpty())
+                .findFirst()
+                .orElse(name);
+        return new Parameter(file, name, label, value, field(whole, whole.equals(name) ? label : ""), whole);
     }
 
     /** Whether a line of the title is the units of the columns. A colon in {@code hh:mm} may have split it into a name and a value. */
@@ -98,19 +110,35 @@ public final class FileParameters {
 
     List<ReportField> fields() {
         List<ReportField> fields = new ArrayList<>();
-        source.form().file().fields().forEach((name, field) -> {
-            String given = parameters.stream()
-                    .filter(one -> one.field().equals(name) && !one.value().isBlank())
-                    .map(one -> shown(one.value()))
-                    .distinct()
-                    .collect(Collectors.joining("; "));
-            fields.add(new ReportField(
-                    name,
-                    field.title().byLanguage(),
-                    given.isEmpty() ? source.typed().getOrDefault(name, "") : given,
-                    !given.isEmpty()));
-        });
+        source.form()
+                .file()
+                .fields()
+                .forEach((name, field) -> fields.add(new ReportField(
+                        name,
+                        field.title().byLanguage(),
+                        fieldText(name),
+                        !given(name).isEmpty())));
         return fields;
+    }
+
+    /** The whole text of a field, which {@link ReportField} shortens for events; empty if it has none. */
+    public String fieldText(String field) {
+        String given = given(field);
+        return given.isEmpty() ? source.typed().getOrDefault(field, "") : given;
+    }
+
+    private String given(String field) {
+        return parameters.stream()
+                .filter(one -> one.field().equals(field) && !one.value().isBlank())
+                .map(this::text)
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
+    private String text(Parameter one) {
+        return one.whole().equals(one.name())
+                ? shown(one.value())
+                : NestedValues.whole(one.whole(), one.source().entry().parameters());
     }
 
     private String shown(String value) {
@@ -127,7 +155,7 @@ public final class FileParameters {
             String key = name.substring(TITLE.length());
             return key.matches("\\d+") ? Message.of("form.heading").in(source.language()) : key;
         }
-        List<String> keys = List.of(name.split("\\.(?![\\s,)]|$)", -1));
+        List<String> keys = NestedValues.keys(name);
         StringBuilder label = new StringBuilder();
         for (int i = 1; i < keys.size(); i++) {
             String key = keys.get(i);

@@ -3,19 +3,13 @@ package io.landfall.report.query.source;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.Companion.Parameter;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.NestedValues;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The order of companions' values: declared ones as in the contract, then all others by name. */
 final class ParameterOrder implements Comparator<String> {
-    private static final Pattern PLACE = Pattern.compile("\\d+");
-
-    /** Numbers first, in numeric order. */
-    private static final Comparator<String> KEYS = Comparator.<String>comparingInt(
-                    key -> PLACE.matcher(key).matches() ? key.length() : Integer.MAX_VALUE)
-            .thenComparing(Comparator.naturalOrder());
 
     private final Map<String, Integer> places = new HashMap<>();
 
@@ -39,7 +33,7 @@ final class ParameterOrder implements Comparator<String> {
         String[] left = one.split("\\.", -1);
         String[] right = other.split("\\.", -1);
         for (int i = 0; i < Math.min(left.length, right.length); i++) {
-            int order = KEYS.compare(left[i], right[i]);
+            int order = NestedValues.KEY_ORDER.compare(left[i], right[i]);
             if (order != 0) {
                 return order;
             }

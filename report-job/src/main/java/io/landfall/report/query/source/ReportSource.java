@@ -57,6 +57,7 @@ public record ReportSource(
         String language,
         Map<String, String> typed) {
     private static final int MAX_ORIGINS = 2;
+    private static final int MAX_UNDATED = 10;
 
     /** Checks what the contract says of the form. */
     public ReportSource {
@@ -136,11 +137,11 @@ public record ReportSource(
         }
     }
 
-    /** The entries that it covers. Files whose rows have no dates belong to their {@link #day}. */
+    /** The entries that it covers. Without dates in its rows, a run goes by its own date, and another file by the day of processing. */
     public List<SourceFile> entries() {
         boolean hasTime = hasTime();
         return extent.among(files.all()).stream()
-                .filter(file -> (hasTime && file.hasRows()) || isWithin(file.entry()))
+                .filter(file -> (hasTime && file.hasRows()) || isWithin(file))
                 .toList();
     }
 
@@ -220,19 +221,56 @@ public record ReportSource(
         return versions.isEmpty() ? List.of(contract.version()) : versions;
     }
 
-    /** The day of a file whose rows have no dates: that of its run, or else that on which it was processed. */
-    public LocalDate day(LedgerEntry entry) {
-        return runDate(entry).orElse(entry.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate());
+    /** The days of files whose rows have no dates, in order: those of its runs, or else the days of processing, under which it is filed. */
+    public List<LocalDate> daysOfFiles() {
+        List<LocalDate> ofRuns = sealed().stream()
+                .flatMap(file -> runDate(file.entry()).stream())
+                .sorted()
+                .toList();
+        return ofRuns.isEmpty()
+                ? entries().stream()
+                        .map(file -> processed(file.entry()))
+                        .sorted()
+                        .toList()
+                : ofRuns;
+    }
+
+    private static LocalDate processed(LedgerEntry entry) {
+        return entry.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate();
+    }
+
+    /** Whether it is of runs, and none of them has a date. */
+    public boolean isUndated() {
+        return lacksDates()
+                && sealed().stream().allMatch(file -> runDate(file.entry()).isEmpty());
+    }
+
+    /** Names the runs that it leaves out since it is for some days, and they have no date. */
+    public Optional<Message> undatedRuns() {
+        List<String> names = extent.among(files.all()).stream()
+                .filter(file ->
+                        lacksDates() && file.hasRows() && runDate(file.entry()).isEmpty() && !isWithin(file))
+                .map(SourceFile::name)
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Message.of("run-report.in-no-period").with("files", Phrases.first(names, MAX_UNDATED)));
+    }
+
+    private boolean lacksDates() {
+        return !hasTime() && hasUndatedTimes() && Recording.of(contract).isPresent();
     }
 
     public Optional<LocalDate> runDate(LedgerEntry entry) {
         return hasUndatedTimes() ? RunDate.of(entry.parameters()) : Optional.empty();
     }
 
-    private boolean isWithin(LedgerEntry entry) {
-        LocalDate day = day(entry);
-        return extent.from().filter(day::isBefore).isEmpty()
-                && extent.to().filter(day::isAfter).isEmpty();
+    private boolean isWithin(SourceFile file) {
+        Days days = Days.of(extent.from(), extent.to());
+        Optional<LocalDate> date = runDate(file.entry());
+        boolean isRun = file.hasRows() && lacksDates();
+        return isRun ? days.hasRun(date) : days.contains(date.orElse(processed(file.entry())));
     }
 
     /** Whether its rows have times that belong to a day. */

@@ -96,10 +96,12 @@ public record FormulaNames(List<Named> columns) {
                 .toList();
     }
 
-    private static String loose(String text) {
+    /** Equal for names that differ only in spaces, in case, or by е for ё. */
+    public static String loose(String text) {
         return SPACE.matcher(NameSpellings.composed(text))
                 .replaceAll(" ")
                 .strip()
-                .toLowerCase(Locale.ROOT);
+                .toLowerCase(Locale.ROOT)
+                .replace('ё', 'е');
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The parameters of a file as formulas name them: {@code plan.mass} is also {@code mass}. */
 public final class Parameters {
@@ -17,11 +18,21 @@ public final class Parameters {
     private final Map<String, String> values;
     private final FormulaNames names;
 
+    /** Of lists and mappings. */
+    private final FormulaNames nested;
+
     /** Takes the values by their whole names. */
     public Parameters(Map<String, String> values) {
         this.values = new TreeMap<>(values);
-        names = new FormulaNames(this.values.keySet().stream()
-                .map(key -> new FormulaNames.Named(key, key.substring(key.indexOf('.') + 1), key, ""))
+        names = named(this.values.keySet().stream());
+        nested = named(this.values.keySet().stream()
+                .flatMap(key -> NestedValues.parents(key).stream())
+                .distinct());
+    }
+
+    private static FormulaNames named(Stream<String> keys) {
+        return new FormulaNames(keys.map(
+                        key -> new FormulaNames.Named(key, key.substring(key.indexOf('.') + 1), key, ""))
                 .toList());
     }
 
@@ -49,11 +60,21 @@ public final class Parameters {
         return shown;
     }
 
-    public List<String> spellings() {
-        return names.spellings();
+    /** The shortest names of the lists and mappings that are in no other. */
+    public List<String> lists(FormulaNames columns) {
+        return values.keySet().stream()
+                .flatMap(key -> NestedValues.parents(key).stream().limit(1))
+                .distinct()
+                .map(key -> columns.find(nested.spelling(key)).isEmpty() ? nested.spelling(key) : key)
+                .toList();
     }
 
-    /** A name with a unit also finds a number that has another unit, or none. */
+    public List<String> spellings() {
+        return Stream.concat(names.spellings().stream(), nested.spellings().stream())
+                .toList();
+    }
+
+    /** A name with a unit also finds a number that has another unit, or none. A list or mapping is one text. */
     public Optional<Value> find(String written, FormulaNames columns) {
         List<String> keys = names.find(written);
         if (keys.isEmpty()) {
@@ -61,13 +82,29 @@ public final class Parameters {
                     .filter(key -> matcher(value(key, columns).text()).matches())
                     .toList();
         }
+        keys = keys.stream()
+                .filter(key -> !values.getOrDefault(key, "").isBlank())
+                .toList();
+        if (keys.isEmpty()) {
+            return whole(written);
+        }
         if (keys.stream().map(values::get).distinct().count() > 1) {
             throw names.ambiguous(written, keys);
         }
-        return keys.stream()
-                .findFirst()
-                .map(key -> value(key, columns))
-                .filter(value -> !value.text().isEmpty());
+        return Optional.of(value(keys.get(0), columns));
+    }
+
+    private Optional<Value> whole(String written) {
+        List<String> keys = nested.find(written);
+        List<String> texts = keys.stream()
+                .map(key -> NestedValues.whole(key, values))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
+        if (texts.size() > 1) {
+            throw nested.ambiguous(written, keys);
+        }
+        return texts.stream().findFirst().map(text -> new Value(text, "", written));
     }
 
     private Value value(String key, FormulaNames columns) {
@@ -80,8 +117,17 @@ public final class Parameters {
         return new Value(text, unit, columns.find(shortest).isEmpty() ? shortest : key + ending);
     }
 
+    /** Whether {@link #find} gives a value, or complains of several. */
+    public boolean hasValue(String written, FormulaNames columns) {
+        try {
+            return find(written, columns).isPresent();
+        } catch (FormulaException e) {
+            return true;
+        }
+    }
+
     public boolean has(String written) {
-        return !names.find(written).isEmpty();
+        return !names.find(written).isEmpty() || !nested.find(written).isEmpty();
     }
 
     private static Matcher matcher(String value) {

@@ -18,6 +18,11 @@ public record Days(LocalDate first, LocalDate last) {
         return !day.isBefore(first) && !day.isAfter(last);
     }
 
+    /** Whether a run with this date is within these days. One without a date is in no period, but among all days. */
+    public boolean hasRun(Optional<LocalDate> date) {
+        return equals(ALL) || date.filter(this::contains).isPresent();
+    }
+
     /** Whether rows may be within these days; those without a known span may. */
     public boolean mayHave(Optional<Span> rows) {
         return rows.map(span -> !span.first().toLocalDate().isAfter(last)
