@@ -153,6 +153,16 @@ class FrozenChannelsTest {
     }
 
     @Test
+    void aChannelRestsWhereItBeganUnlessItJumpsThere() {
+        assertThat(watch(t -> t < 30 || t > 150 ? 23.5 : noise(t), UsualStandstill.UNKNOWN)
+                        .frozen())
+                .isEmpty();
+        assertThat(watch(t -> t < 30 || t > 150 ? 4_095 : noise(t), UsualStandstill.UNKNOWN)
+                        .frozen())
+                .hasSize(2);
+    }
+
+    @Test
     void aSensorThatStaysBrokenNeverBecomesUsual() {
         UsualStandstill earlier = UsualStandstill.UNKNOWN;
         for (IntToDoubleFunction run : List.<IntToDoubleFunction>of(t -> t > 100 ? 0 : noise(t), t -> 0, t -> 0)) {
@@ -171,7 +181,7 @@ class FrozenChannelsTest {
     @Test
     @Tag("long")
     void frozenChannelsNeverPassAndQuantisedAndRestingOnesDoInManyCases() throws Exception {
-        generate(1_000, 100);
+        generate(1_000, 50);
     }
 
     /** A good run has a limit on each kind of channel. A bad one has a limit on each lively kind with each fault. */

@@ -60,15 +60,26 @@ public final class ChannelWatch {
      * A long standstill.
      *
      * @param isFirst whether the run begins with it
-     * @param isGentle whether the channel comes and goes from one side, and without a jump
+     * @param jumps whether the channel comes or goes by a jump
+     * @param crosses whether it is both above and below the value just before or after it
      */
-    private record Candidate(Standstill standstill, boolean isFirst, boolean isSudden, boolean isGentle) {
+    private record Candidate(Standstill standstill, boolean isFirst, boolean isSudden, boolean jumps, boolean crosses) {
         long readings() {
             return standstill.readings();
         }
 
         double value() {
             return standstill.value();
+        }
+
+        /** A slow sensor's ordinary standstills meet any value, so the two must be of a similar length. */
+        boolean returnsTo(Candidate start) {
+            return !isFirst
+                    && !jumps
+                    && value() == start.value()
+                    && MUCH_LONGER * readings() > start.readings()
+                    && isSudden
+                    && start.isSudden;
         }
     }
 
@@ -126,8 +137,9 @@ public final class ChannelWatch {
         // A sensor may freeze again before it has shown that it works.
         boolean repeats = !before.moves() && number - lastSudden <= Side.MAX_CHANGES;
         lastSudden = isSudden ? number : lastSudden;
-        boolean isGentle = !(before.jumps() || before.crosses() || after.jumps() || after.crosses());
-        candidates.add(new Candidate(standstill, number == 0, isSudden || repeats, isGentle));
+        boolean jumps = before.jumps() || after.jumps();
+        candidates.add(new Candidate(
+                standstill, number == 0, isSudden || repeats, jumps, before.crosses() || after.crosses()));
         if (candidates.size() > MAX_JUDGED) {
             longestOrdinary = Math.max(longestOrdinary, candidates.remove().readings());
         }
@@ -186,19 +198,24 @@ public final class ChannelWatch {
     }
 
     /**
-     * 0 or 100 %, if the channel begins the run there or arrives gently; these or its lowest value, if it stands there more than once. A
-     * sensor that fails jumps to 0, and one that stays at its highest value may be beyond its range.
-     * A run without changes shows no rest.
+     * A channel rests at 0 or 100 % if it begins the run there or arrives gently; at these or its lowest value if it stands there more than
+     * once; and at any value where it begins and comes back to stand. A sensor that fails jumps to 0, and one that stays at its highest
+     * value may be beyond its range. A run without changes shows no rest.
      */
     private Set<Double> restValues() {
         Set<Double> rests = new HashSet<>();
         List<Double> values = candidates.stream().map(Candidate::value).toList();
+        Optional<Candidate> start =
+                candidates.stream().filter(Candidate::isFirst).findAny();
         boolean hasTravelled = (most - least) * (ended - 1) > TRAVEL_STEPS * path;
         for (Candidate candidate : ended > 1 ? candidates : List.<Candidate>of()) {
             double level = candidate.value();
             boolean isRound = level == 0 || (level == FULL_PERCENT && level == most);
             boolean isFloor = hasTravelled && level == least;
-            if ((isRound && (candidate.isFirst() || candidate.isGentle()))
+            boolean isGentle = !candidate.jumps() && !candidate.crosses();
+            boolean isBack = start.filter(candidate::returnsTo).isPresent();
+            if (isBack
+                    || (isRound && (candidate.isFirst() || isGentle))
                     || ((isRound || isFloor) && Collections.frequency(values, level) > 1)) {
                 rests.add(level);
             }
