@@ -49,8 +49,13 @@ class RandomColumnsTest {
                 engine.execute("CREATE OR REPLACE TABLE typed AS SELECT row_number() OVER () AS _row, * FROM ("
                         + run.query() + ")");
                 for (RandomRuns.Formula formula : random.formulas(30)) {
-                    numbers += random.check(formula, 0, "", figure(engine, random, run, formula.text()));
-                    if (!formula.text().startsWith("LAST")) { // in a column it is the last reading of each row
+                    double figure = figure(engine, random, run, formula.text());
+                    numbers += random.check(formula, 0, "", figure);
+                    if (formula.text().startsWith("INTEGRAL") && Double.isNaN(figure)) {
+                        assertThat(last(engine, random, run, formula.text()))
+                                .as("a running integral that never starts: %s", formula.text())
+                                .isZero();
+                    } else if (!formula.text().startsWith("LAST")) { // in a column, each row has its own
                         numbers += random.check(formula, 0, "", last(engine, random, run, formula.text()));
                     }
                 }
