@@ -40,7 +40,7 @@ record FigureHints(DatasetContract contract, Texts texts) {
     }
 
     private Stream<Measure> measuresOverRows(Node call) {
-        boolean isOverRows = call.parts().size() == 1 || Conditions.of(contract).filter(call);
+        boolean isOverRows = call.parts().size() == 1 || contract.conditions().filter(call);
         return isOverRows ? columnsIn(call.part(0)).map(TotalRules.of(contract)::measure) : Stream.empty();
     }
 

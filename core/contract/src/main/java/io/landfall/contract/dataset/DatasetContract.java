@@ -1,12 +1,14 @@
 package io.landfall.contract.dataset;
 
 import io.landfall.contract.internal.closing.Harmless;
+import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.sender.Senders;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The format and rules of a dataset's files. Read from an Open Data Contract Standard document by {@link
@@ -321,6 +323,16 @@ public record DatasetContract(
     /** What formulas may call its columns; the type is internal. */
     public FormulaNames formulaNames() {
         return Column.formulaNames(columns);
+    }
+
+    /** Finds the conditions in its formulas; the type is internal. */
+    public Conditions conditions() {
+        return new Conditions(
+                formulaNames(),
+                columns.stream()
+                        .filter(column -> column.type() instanceof ColumnType.Bool)
+                        .map(Column::name)
+                        .collect(Collectors.toSet()));
     }
 
     /** What people call a column; its name if it is not declared, such as one that SQL derives. */

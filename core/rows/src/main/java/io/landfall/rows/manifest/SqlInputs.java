@@ -8,7 +8,6 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ContractStore;
@@ -94,13 +93,8 @@ public record SqlInputs(
                 Optional.empty());
     }
 
-    /** The same with what the stored runs of a dataset show, if it is a recording with limits. */
-    public SqlInputs withEarlierRuns(DatasetContract contract, Hdfs hdfs) throws IOException {
-        if (contract.evaluation().limits().isEmpty() || Recording.of(contract).isEmpty()) {
-            return this;
-        }
-        return new SqlInputs(
-                engine, others, sameKeys, contracts, Optional.of(UsualStandstill.inLastRuns(contract.dataset(), hdfs)));
+    public SqlInputs withStandstills(Map<String, UsualStandstill> usual) {
+        return new SqlInputs(engine, others, sameKeys, contracts, Optional.of(usual));
     }
 
     public Map<String, DatasetContract> lookedUp(Hdfs hdfs) throws IOException {

@@ -31,6 +31,7 @@ import io.landfall.rows.hdfs.PinnedContracts;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.manifest.Manifest.Split;
 import io.landfall.rows.manifest.SqlInputs;
+import io.landfall.rows.sql.standstill.EarlierRuns;
 import io.landfall.rows.validation.RuleScreen;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -226,7 +227,7 @@ public final class LandUnit {
         boolean wholeFiles = !contract.fileRules().keys().isEmpty() && !Upgrade.isFinished(hdfs);
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
         Optional<SqlInputs> sql = RuleScreen.needsSql(contract)
-                ? Optional.of(SqlInputs.now(contract.sql().orElseThrow(), hdfs).withEarlierRuns(contract, hdfs))
+                ? Optional.of(EarlierRuns.addTo(SqlInputs.now(contract.sql().orElseThrow(), hdfs), contract, hdfs))
                 : Optional.empty();
         return new Manifest(
                 claim.unit(),

@@ -1,7 +1,6 @@
 package io.landfall.contract.internal.comparison;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.formula.Conditions;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.history.Version;
 import java.util.List;
@@ -21,7 +20,7 @@ public record AddedConditions(List<String> formulas, List<String> columns) {
     public static AddedConditions of(DatasetContract contract) {
         Evaluation evaluation = contract.evaluation();
         List<String> formulas = evaluation.texts().stream()
-                .filter(Conditions.of(contract)::wereAdded)
+                .filter(contract.conditions()::wereAdded)
                 .distinct()
                 .toList();
         List<String> columns = evaluation.computed().stream()

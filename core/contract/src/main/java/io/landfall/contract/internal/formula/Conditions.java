@@ -1,11 +1,8 @@
 package io.landfall.contract.internal.formula;
 
-import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,15 +22,6 @@ public record Conditions(FormulaNames names, Set<String> flags) {
 
     public Conditions {
         flags = Set.copyOf(flags);
-    }
-
-    public static Conditions of(DatasetContract contract) {
-        return new Conditions(
-                contract.formulaNames(),
-                contract.columns().stream()
-                        .filter(column -> column.type() instanceof ColumnType.Bool)
-                        .map(column -> column.name())
-                        .collect(Collectors.toSet()));
     }
 
     /** Whether a part is true for some rows and false for others. */

@@ -54,7 +54,7 @@ public record Scope(
         Optional<Recording> recording = Recording.of(contract);
         return new Scope(
                 contract.formulaNames(),
-                Conditions.of(contract).flags(),
+                contract.conditions().flags(),
                 Recording.timeOf(contract),
                 recording
                         .flatMap(Recording::phase)
