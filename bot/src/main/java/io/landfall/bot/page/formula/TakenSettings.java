@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.formula.NamedFigure;
+import io.landfall.contract.internal.formula.ParameterRule;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.drafting.value.CleanNames;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ final class TakenSettings {
         takeFigures();
         takeList(Attribute.RULES, ItemKind.RULE);
         takeList(Attribute.LIMITS, ItemKind.LIMIT);
+        takeParameters();
         takeChannels();
     }
 
@@ -203,6 +206,20 @@ final class TakenSettings {
             formulas.forEach(key -> respell(item, key));
         }
         return obstacle;
+    }
+
+    private void takeParameters() {
+        List<ParameterRule> own = target.contract().get(ContractKeys.PARAMETERS);
+        List<ParameterRule> given = source.contract().get(ContractKeys.PARAMETERS);
+        List<JsonNode> list = new ArrayList<>(
+                target.of(Attribute.PARAMETERS).to().valueStream().toList());
+        for (int place = 0; place < given.size(); place++) {
+            String name = given.get(place).name();
+            if (takes(name, ownIf(own.stream().anyMatch(rule -> rule.isAbout(name))))) {
+                list.add(source.of(Attribute.PARAMETERS).to().get(place));
+            }
+        }
+        edits.add(Edit.of("", Attribute.PARAMETERS, list));
     }
 
     private void takeChannels() {

@@ -3,6 +3,7 @@ package io.landfall.bot.page.formula;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
@@ -41,6 +42,7 @@ final class TakenSettingsTest {
                   - {name: mode, physicalName: Mode, logicalType: string, customProperties: [{property: landfall.phases, value: {list: [{name: idle, when: '[a] < 1'}, {name: busy}]}}]}
                   - {name: cost, physicalName: Cost, logicalType: number, customProperties: [{property: landfall.formula, value: 'LOOKUP([Flow]; [tariffs]![Flow]; [tariffs]![Price])'}]}
             """ + REPORT.formatted("a,power") + """
+              - {property: landfall.parameters, value: [{name: density, need: required}]}
               - {property: landfall.rules, value: [{formula: '[a] < 90'}]}
               - {property: landfall.limits, value: [{column: a, atMost: 9, phase: busy}, {column: net, atMost: 70}]}
               - {property: landfall.figures, value: [{name: Reserve, formula: '80 - [Peak]'}, {name: Peak, formula: 'MAX([Power])'}]}
@@ -53,7 +55,8 @@ final class TakenSettingsTest {
     void matchesColumnsByHeadersAndTakesItemsInAnyOrder() {
         DatasetContract contract = take(newRig("Flow", "m")).now().contract();
 
-        assertThat(notes).containsExactly("Settings taken from “old”: 10.", UNSEEN);
+        assertThat(notes).containsExactly("Settings taken from “old”: 11.", UNSEEN);
+        assertThat(contract.get(ContractKeys.PARAMETERS)).extracting("name").containsExactly("density");
         assertThat(contract.evaluation().formulaOf("power")).contains("[Flow] * [Head] * [density]");
         assertThat(contract.evaluation().textsOf("mode")).containsExactly("[Flow] < 1");
         assertThat(contract.evaluation().spikes()).extracting(Spikes::column).containsExactly("b");
