@@ -35,7 +35,7 @@
   @if(!parameters.isEmpty())
     <td class="given">
       @for(String name : parameters)
-        @if(run.parameters().containsKey(name))<div><bdi class="hint">${name}</bdi> <bdi>${UntrustedText.line(run.parameters().get(name), 60)}</bdi></div>@endif
+        @if(run.parameters().containsKey(name))<div>@template.campaign.parameter(name, UntrustedText.line(run.parameters().get(name), 60))</div>@endif
       @endfor
     </td>
   @endif

@@ -58,7 +58,7 @@
     <p class="hint" data-pending="${findings.isAwaited() ? "true" : null}">${findings.problem()}</p>
   @endif
   <p class="names parameters">
-    @for(var parameter : run.parameters().entrySet())<span><bdi class="hint">${parameter.getKey()}</bdi> <bdi>${parameter.getValue()}</bdi></span> @endfor
+    @for(var parameter : run.parameters().entrySet())<span>@template.campaign.parameter(parameter.getKey(), parameter.getValue())</span> @endfor
     <a href="${home}">${texts.get("campaign.all-runs")}</a>
   </p>
 `)

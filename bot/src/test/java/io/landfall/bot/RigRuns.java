@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,7 @@ final class RigRuns {
     private String contract = "";
     private String computed = "";
     private List<String> steps = List.of();
+    private Map<String, String> further = Map.of();
 
     RigRuns(NameNodeStub hdfs, LoneBot lone) throws IOException {
         this.hdfs = hdfs;
@@ -144,6 +146,11 @@ final class RigRuns {
         return commit(entry, run.with(Version.Stored.of(entry), run.facts()));
     }
 
+    /** Further parameters of the next runs. */
+    void comeWith(Map<String, String> parameters) {
+        further = parameters;
+    }
+
     private LedgerEntry seal(String name, int peak) {
         FileRef first = new FileRef("rig", FileRef.idOf("rig", name), 1, name);
         FileRef file = history.state
@@ -163,10 +170,12 @@ final class RigRuns {
                 file.generation());
         hdfs.write(Layout.sample(file), new TableSample(List.of(), List.of(), 0));
         lone.clock.pass(Duration.ofMinutes(1));
+        Map<String, String> parameters = new HashMap<>(further);
+        parameters.putAll(Map.of("plan.specimen", "<S-" + peak + ">", "plan.stand", "B"));
         return TestHistory.entry(file, "", 600, lone.clock.instant())
                 .contract("1.0.0", contract)
                 .steps(steps)
-                .companions(List.of(), Map.of("plan.specimen", "<S-" + peak + ">", "plan.stand", "B"))
+                .companions(List.of(), parameters)
                 .codedNotes(List.of(verdict.note()))
                 .build();
     }

@@ -3,6 +3,7 @@ package io.landfall.bot.page.campaign;
 import io.landfall.bot.state.dataset.Histories;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.comparison.OlderContracts;
+import io.landfall.contract.internal.formula.NestedValues;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
@@ -191,7 +192,7 @@ final class Campaign {
                         stored,
                         new Sealed(
                                 RunVerdict.of(entry.codedNotes()).orElse(RunVerdict.NO_LIMITS),
-                                labelled(entry.parameters())));
+                                labelled(NestedValues.withWholeLists(entry.parameters()))));
             }
         }
         return found;

@@ -2,8 +2,10 @@ package io.landfall.contract.internal.formula;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -59,6 +61,23 @@ public final class NestedValues {
             items.add((isList ? "" : key + ": ") + (below.size() > 1 ? "(" + text + ")" : text));
         });
         return joined(items);
+    }
+
+    /** The same values, with each list as one text under its own name. The values of mappings stay apart. */
+    public static Map<String, String> withWholeLists(Map<String, String> values) {
+        Set<String> lists = new HashSet<>();
+        for (String name : values.keySet()) {
+            parents(name).stream()
+                    .filter(parent -> (name + ".").startsWith(parent + ".0."))
+                    .forEach(lists::add);
+        }
+        Map<String, String> shown = new TreeMap<>();
+        values.forEach((name, value) -> parents(name).stream()
+                .filter(lists::contains)
+                .findFirst()
+                .ifPresentOrElse(
+                        list -> shown.computeIfAbsent(list, any -> whole(list, values)), () -> shown.put(name, value)));
+        return shown;
     }
 
     /** Sentences follow each other, and other items get semicolons. */
