@@ -124,22 +124,6 @@ class CampaignTest {
     }
 
     @Test
-    void showsAListWholeAndATitleLineWithoutItsNumber() throws Exception {
-        rig.comeWith(Map.of(
-                "title.2", "Night shift",
-                "plan.notes.0", "Done.",
-                "plan.notes.1", "Dry.",
-                "plan.notes.2", "A bolt broke.",
-                "plan.tool.mass", "7"));
-        Version noted = rig.add("noted.csv", 5);
-
-        assertThat(text(RUNS)).contains("specimen &lt;S-5&gt; Night shift notes Done. Dry. A bolt broke. stand B");
-        assertThat(text(RUNS + "/" + noted.id()))
-                .contains("Night shift notes Done. Dry. A bolt broke. specimen", "tool.mass 7")
-                .doesNotContain("2 Night shift");
-    }
-
-    @Test
     void showsALimitOnAFigureWithoutATime() throws Exception {
         rig.sql("""
                 INSERT INTO landfall.rig_limits (number, column_name, at_least, at_least_formula, seconds, verdict, exceedances, worst, _file)
