@@ -301,9 +301,6 @@ final class MarkResults {
         if (value instanceof Value.Time time) {
             return values.text(value).map(text -> new Rounded(text, time.value()));
         }
-        if (value instanceof Value.Time time) {
-            return Optional.of(time.value());
-        }
         if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
             queries.addWarning(
                     Message.of("own-form.no-value").with("mark", mark.inner()).with("reason", missing.why()));

@@ -137,6 +137,96 @@ class FigureLimitsTest {
     }
 
     @Test
+    void anExtremeThatIsBeyondItsBoundFailsWhateverIsMissing() throws Exception {
+        Run run = evaluate("""
+                {figure: 'MAX([Thrust])', atMost: 38}, {figure: 'MIN([Thrust]; "burn")', atLeast: 21},
+                {figure: 'MAX(ABS([Thrust]) / [mass])', atMost: 3}, {figure: 'MAX([Thrust])', atLeast: 50},
+                {figure: 'MIN([Thrust]; "burn")', atMost: 19}, {figure: 'MAX([valve]; ISBLANK([Thrust]))', atMost: 30},
+                {figure: 'MAX([Thrust] - AVERAGE([Thrust]))', atMost: 1}""", MASS, t -> t > 24 && t < 34 ? t + "," + t + "," : whole(t));
+
+        assertThat(limits(run, "verdict"))
+                .containsExactly("fail", "fail", "fail", "not judged", "not judged", "not judged", "not judged");
+        assertThat(cells(run, ResultTable.EXCEEDANCES, "peak")).containsExactly("39.0", "20.0", "3.9");
+    }
+
+    @Test
+    void anExtremeFailsOnlyByRowsThatAreSurelyInItsPhase() throws Exception {
+        String limits = """
+                {figure: 'MAX([Thrust]; "idle")', atMost: 12}, {figure: 'MAX([Thrust]; "idle")', atMost: 5}""";
+
+        Run run = evaluate(limits, MASS, t -> t > 9 && t < 25 ? t + ",," + t : whole(t));
+
+        assertThat(limits(run, "verdict")).containsExactly("not judged", "fail");
+        assertThat(cells(run, ResultTable.EXCEEDANCES, "peak")).containsExactly("9.0");
+    }
+
+    @Test
+    void aDurationInAColumnHasNoValueIfTheTimeGoesBack() throws Exception {
+        DatasetContract contract = withColumn("DURATION([Thrust] >= 20)", "atMost: 10");
+
+        // In the order of time, no two rows of the second half are neighbours.
+        Run run = runs.of(contract, text(40, t -> t % 20 + "," + t + "," + t));
+
+        assertThat(limits(run, "verdict", "worst")).containsExactly("not judged|");
+        assertThat(run.notes()).anyMatch(note -> note.english().contains("row 22, so DURATION has no value"));
+    }
+
+    @Test
+    void aDurationInAColumnNeedsTheRowsThatItReadsAlsoOutsideThePhaseOfItsLimit() throws Exception {
+        String text = text(40, t -> t > 24 && t < 34 ? t + "," + t + "," : whole(t));
+        Map<String, String> verdicts =
+                Map.of("DURATION([Thrust] > 25)", "not judged", "DURATION([Thrust] > 15; \"Idle\")", "pass");
+
+        for (Map.Entry<String, String> each : verdicts.entrySet()) {
+            assertThat(limits(runs.of(withColumn(each.getKey(), "atMost: 10, phase: idle"), text), "verdict"))
+                    .containsExactly(each.getValue());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DURATION([Thrust] > 9) | 29.0
+            MAX([valve]; [Thrust] < 9) | 8.0
+            """)
+    void aPlaceholderIsNoReadingInTheConditionsOfAColumnAsInThoseOfAFigure(String formula, String value)
+            throws Exception {
+        DatasetContract contract = withColumn(formula, "atMost: 1}, {figure: '" + formula + "', atMost: 1");
+
+        Run run = runs.of(contract, text(40, t -> t % 2 == 1 ? t + "," + t + ",-9999" : whole(t)));
+
+        assertThat(limits(run, "verdict", "worst")).containsExactly("fail|" + value, "fail|" + value);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DURATION([Thrust] > 3 * [mass]; "burn") | 8.0
+            COUNT([Thrust]; AND([valve] > 5; [Thrust] > 3 * [mass])) | 9.0
+            MAX(INTEGRAL([valve]; [Thrust] > 3 * [mass])) | 280.0
+            """)
+    void aConditionWithoutItsParameterDoesNotCountAsNeverMet(String formula, String value) throws Exception {
+        DatasetContract contract = withColumn(formula, "atMost: 1");
+        String text = text(40, FigureLimitsTest::whole);
+
+        assertThat(limits(runs.of(contract, text, MASS), "verdict", "worst")).containsExactly("fail|" + value);
+        assertThat(limits(runs.of(contract, text), "verdict", "worst")).containsExactly("not judged|");
+    }
+
+    @Test
+    void doesNotJudgeAChannelThatIsZeroedByFrozenReadings() throws Exception {
+        Random noise = new Random(1);
+        String text =
+                text(1000, t -> t + "," + t / 20 + "," + (t >= 500 && t < 900 ? 31.7 : noise.nextInt(10_000) / 100.0));
+        String limit = "atMost: 999, phase: idle";
+
+        Run frozen = runs.of(withColumn("[Thrust] - AVERAGE([Thrust]; \"burn\")", limit), text);
+        Run sound = runs.of(withColumn("[Thrust] - AVERAGE([Thrust]; \"idle\")", limit), text);
+
+        assertThat(limits(frozen, "verdict")).containsExactly("not judged");
+        assertThat(verdict(frozen)).contains("Thrust in the phase 'burn'");
+        assertThat(limits(sound, "verdict")).containsExactly("pass");
+    }
+
+    @Test
     void doesNotJudgeAFigureWhosePhaseIsNotKnownThroughout() throws Exception {
         String limits = "{figure: Mean, atMost: 99}, {figure: 'MAX([Thrust])', atMost: 99}";
 
@@ -238,6 +328,13 @@ class FigureLimitsTest {
 
     private static DatasetContract motor(String limits) {
         return Reading.contract(COLUMNS, REPORT, FIGURES, "limits: [" + limits + "]");
+    }
+
+    /** With a computed column that has a limit. */
+    private static DatasetContract withColumn(String formula, String limit) {
+        String column =
+                ", {name: x, logicalType: number, customProperties: [{property: landfall.formula, value: '%s'}]}";
+        return Reading.contract(COLUMNS + column.formatted(formula), REPORT, "limits: [{column: x, " + limit + "}]");
     }
 
     private static Run evaluate(String limits, Map<String, String> parameters, IntFunction<String> row)

@@ -56,17 +56,53 @@ final class FigureCoverage {
                 all.stream().flatMap(found -> found.longestGap.stream()).max(Comparator.naturalOrder()));
     }
 
-    private Found of(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
-        Limit unbounded = new Limit(
+    /**
+     * Why the channel of a limit may be wrong although its own phase was measured: its formulas have aggregates, which read other rows.
+     * A duration or a conditional sum needs all that its figure would. Others, such as the mean that zeroes a gauge, bear gaps, but no frozen readings.
+     */
+    Optional<Message> doubtOfAggregates(Limit limit) throws SQLException {
+        for (ColumnAggregate aggregate : ColumnAggregate.in(limit.column(), request)) {
+            for (Figure.Input input : aggregate.inputs()) {
+                Optional<Message> doubt =
+                        aggregate.addsChosenRows() ? of(input, limit.gap()).doubt() : frozen(input, limit.gap());
+                if (doubt.isPresent()) {
+                    return doubt;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Message> frozen(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
+        List<String> channels = input.column().stream()
+                .flatMap(column -> request.sql().evaluation().withInputs(column).stream())
+                .toList();
+        Optional<String> stretches = gaps.frozenStretches(channels);
+        return stretches.isEmpty()
+                ? Optional.empty()
+                : coverage(unbounded(input, allowedGap))
+                        .longest(stretches.get())
+                        .map(why -> about(input, why));
+    }
+
+    private LimitSql unbounded(Figure.Input input, Optional<BigDecimal> allowedGap) {
+        return sql(new Limit(
                 input.column().orElse("_row"),
                 Optional.empty(),
                 Optional.empty(),
                 BigDecimal.ZERO,
                 input.phase(),
                 allowedGap,
-                Limit.Formulas.NONE);
-        LimitSql sql = sql(unbounded);
-        LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+                Limit.Formulas.NONE));
+    }
+
+    private LimitCoverage coverage(LimitSql sql) throws SQLException {
+        return new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+    }
+
+    private Found of(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
+        LimitSql sql = unbounded(input, allowedGap);
+        LimitCoverage coverage = coverage(sql);
         List<String> measured = engine.texts(coverage.figures()).get(0);
         Optional<Double> longestGap = number(measured.get(4));
         boolean hasLongGap =

@@ -101,10 +101,15 @@ final class JudgeRun {
     /** A bound that the run has can be broken, also if the other one is missing. */
     private Judged judgeChannel(int number, RunFigures.Bounded bounded, Set<String> storedColumns) throws SQLException {
         Limit limit = bounded.limit();
+        Optional<Message> elsewhere =
+                new FigureCoverage(engine, request, gaps, rejected, storedColumns).doubtOfAggregates(limit);
         LimitSql sql =
                 new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
         LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
         RunVerdict found = judge(number, sql, coverage);
+        if (found.verdict() == Verdict.PASS && elsewhere.isPresent()) {
+            found = notJudged(limit, elsewhere.get());
+        }
         boolean isOpen = bounded.lack().isPresent() && found.verdict() != Verdict.FAIL && any("true");
         String measured = coverage.figures();
         if (limit.atLeast().isEmpty() && limit.atMost().isEmpty()) { // no reading is the worst
@@ -119,10 +124,29 @@ final class JudgeRun {
         Value value = figures.value(figure);
         FigureCoverage.Found coverage = new FigureCoverage(engine, request, gaps, rejected, storedColumns)
                 .of(figure, bounded.limit().gap());
+        Optional<Value> certain =
+                coverage.doubt().isPresent() ? certainExtreme(figure, value, bounded.limit()) : Optional.empty();
         return new Judged(
-                judge(number, bounded, value, coverage.doubt()),
+                judge(number, bounded, certain.orElse(value), coverage.doubt().filter(any -> certain.isEmpty())),
                 "SELECT %s, NULL, NULL, %s, %s"
                         .formatted(number(value.number()), number(coverage.share()), number(coverage.longestGap())));
+    }
+
+    /**
+     * An extreme that breaks its limit whatever is missing. As for a channel, its row must surely be in the phase, which the figure's
+     * {@link LimitCoverage#ROWS} show.
+     */
+    private Optional<Value> certainExtreme(Figure figure, Value value, Limit limit) throws SQLException {
+        if (figure.direction() == 0) {
+            return Optional.empty();
+        }
+        Value sure = any("_applies IS NULL")
+                ? figures.valueInPhaseOf(figure, "SELECT _row FROM " + LimitCoverage.ROWS + " WHERE _applies")
+                : value;
+        Optional<BigDecimal> found = sure.number();
+        return found.isPresent() && figures.side(found.get(), limit) == figure.direction()
+                ? Optional.of(sure)
+                : Optional.empty();
     }
 
     /** Missing readings may move a figure either way, so with a doubt it neither passes nor fails. */
@@ -136,7 +160,7 @@ final class JudgeRun {
             return notJudged(limit, doubt.orElse(missing.why()));
         }
         BigDecimal found = value.number().orElseThrow();
-        if (!figures.isBeyond(found, limit)) {
+        if (figures.side(found, limit) == 0) {
             return bounded.lack()
                     .or(() -> doubt)
                     .map(why -> notJudged(limit, why))

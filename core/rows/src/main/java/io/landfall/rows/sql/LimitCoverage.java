@@ -180,14 +180,9 @@ final class LimitCoverage {
     Optional<Message> doubt() throws SQLException {
         String beyond = "(SELECT _row, _clock FROM " + ROWS + " WHERE _applies AND " + sql.side() + " <> 0)";
         if (hasGaps) {
-            List<List<String>> longest = engine.texts("SELECT _length, round(_since, 6) FROM "
-                    + inPhase(RunGaps.tooLong(gaps, limit)) + " WHERE _length >= " + Terms.number(limit.seconds())
-                    + " ORDER BY _length DESC, _since LIMIT 1");
-            if (!longest.isEmpty()) {
-                return Optional.of(run.doubt(
-                        channels,
-                        new BigDecimal(longest.get(0).get(1)),
-                        new BigDecimal(longest.get(0).get(0))));
+            Optional<Message> longest = longest(gaps);
+            if (longest.isPresent()) {
+                return longest;
             }
             if (any(beyond + " JOIN " + gaps + " ON _clock >= _from AND _clock <= _to")) {
                 return Optional.of(Message.of("verdict.at-gap"));
@@ -202,6 +197,18 @@ final class LimitCoverage {
         return any(beyond + " WHERE _row IN (" + edges + ")")
                 ? Optional.of(Message.of("verdict.at-edge"))
                 : Optional.empty();
+    }
+
+    /** Names the longest of some gaps in the phase that the limit does not allow. */
+    Optional<Message> longest(String some) throws SQLException {
+        List<List<String>> found = engine.texts("SELECT _length, round(_since, 6) FROM "
+                + inPhase(RunGaps.tooLong(some, limit)) + " WHERE _length >= " + Terms.number(limit.seconds())
+                + " ORDER BY _length DESC, _since LIMIT 1");
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> gap = found.get(0);
+        return Optional.of(run.doubt(channels, new BigDecimal(gap.get(1)), new BigDecimal(gap.get(0))));
     }
 
     private boolean any(String rows) throws SQLException {

@@ -140,7 +140,7 @@ final class PreviewQuery {
             throw new FormulaException(missing.why());
         }
         boolean isBeyond =
-                value.number().isPresent() && figures.isBeyond(value.number().get(), limit);
+                value.number().isPresent() && figures.side(value.number().get(), limit) != 0;
         return new Result(
                 "",
                 List.of(limit.column()),

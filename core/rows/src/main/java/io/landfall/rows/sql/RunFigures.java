@@ -71,7 +71,19 @@ final class RunFigures {
 
     /** A number, or why there is none. */
     Value value(Figure figure) throws SQLException {
-        RunRows run = new RunRows(engine, request.file(), request.parameters(), contract(), rows);
+        return value(figure, rows);
+    }
+
+    /** The same if only the rows that a query numbers have a phase. */
+    Value valueInPhaseOf(Figure figure, String numbers) throws SQLException {
+        return value(
+                figure,
+                "(SELECT * REPLACE (CASE WHEN _row IN (%s) THEN %s END AS %2$s) FROM %s)"
+                        .formatted(numbers, Terms.name(request.scope().phase().orElseThrow()), rows));
+    }
+
+    private Value value(Figure figure, String relation) throws SQLException {
+        RunRows run = new RunRows(engine, request.file(), request.parameters(), contract(), relation);
         try {
             FigureTable table = FigureTable.read(List.of(figure), List.of(), Optional.empty(), run, Days.ALL, other -> {
                 throw new IllegalStateException("a limit reads " + other.dataset());
@@ -108,11 +120,10 @@ final class RunFigures {
         return value instanceof Value.Missing missing ? Optional.of(missing.why()) : Optional.empty();
     }
 
-    /** Whether a figure breaks its limit. It is compared as a reading is. */
-    boolean isBeyond(BigDecimal value, Limit limit) throws SQLException {
+    /** 1 above a limit, -1 below it, and 0 within it. A figure is compared as a reading is. */
+    long side(BigDecimal value, Limit limit) throws SQLException {
         String side = new LimitSql(limit, Optional.empty(), Placeholders.NONE).side();
-        return engine.number("SELECT " + side + " FROM (SELECT " + Terms.number(value) + " AS "
-                        + Terms.name(limit.column()) + ")")
-                != 0;
+        return engine.number(
+                "SELECT " + side + " FROM (SELECT " + Terms.number(value) + " AS " + Terms.name(limit.column()) + ")");
     }
 }

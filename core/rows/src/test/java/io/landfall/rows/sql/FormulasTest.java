@@ -9,6 +9,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.comparison.AddedConditions;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaPreview;
@@ -260,10 +261,22 @@ class FormulasTest {
     }
 
     @Test
-    void refusesAConditionAmongSeveralValuesButComputesASavedOneWithARemark() throws SQLException {
-        check("SUM([v]; [t]; [t] > 1) → SUM formula.adds-condition");
+    void refusesAConditionAmongSeveralValuesAndGivesASavedOneNoValue() throws SQLException {
+        for (String formula : List.of("SUM([v]; [t]; [t] > 1)", "AVERAGE([v]; [t] > 1; [t])")) {
+            remarks.clear();
+            check(formula + " → " + formula.replaceFirst("\\(.*", "") + " formula.condition-among-values");
 
-        assertThat(values(Optional.empty())).isEqualTo("0 10 28 39 77");
+            assertThat(values(Optional.empty())).isEqualTo("_ _ _ _ _");
+            assertThat(remarks).singleElement().asString().contains("has a condition among several values");
+            assertThat(AddedConditions.of(editor.contract()).formulas()).containsExactly(formula);
+        }
+    }
+
+    @Test
+    void addsAnotherBooleanValueWithARemark() throws SQLException {
+        check("SUM([v]; [t]; TRUE) → SUM formula.adds-condition");
+
+        assertThat(values(Optional.empty())).isEqualTo("1 11 29 39 77");
         assertThat(remarks).singleElement().asString().contains("SUM takes a condition among its values");
     }
 

@@ -136,6 +136,16 @@ record Aggregate(
                 .flatMap(each -> each.columns().stream());
     }
 
+    /** See {@link Figure#direction}. */
+    int direction() {
+        boolean isPlain = conditions.isEmpty()
+                && scan.stream().allMatch(own -> own.tests().isEmpty() && !own.followsAggregate());
+        if (!isPlain || (kind != Kind.MAX && kind != Kind.MIN)) {
+            return 0;
+        }
+        return kind == Kind.MAX ? 1 : -1;
+    }
+
     String unit() {
         DatasetContract contract = rules.contract();
         return term.column()

@@ -124,6 +124,17 @@ public record Figure(
                 .toList();
     }
 
+    /**
+     * The way in which further readings can move it: 1 for a plain {@code MAX}, -1 for a plain {@code MIN}, and 0 if either way. A plain
+     * one has no other aggregate in it, and no condition but its phase.
+     */
+    public int direction() {
+        if (leaves.get(root) instanceof Named named) {
+            return named.figure().direction();
+        }
+        return leaves.get(root) instanceof Aggregate aggregate ? aggregate.direction() : 0;
+    }
+
     /** The unit of its column, if it is one aggregate of one column; else empty. */
     public String unit() {
         if (leaves.get(root) instanceof Named named) {

@@ -56,15 +56,18 @@ public record Conditions(FormulaNames names, Set<String> flags) {
 
     /** Whether a call has one value and then conditions. {@code SUM([a] > 5; [b] > 5)} has none: it counts within the row. */
     public boolean filter(Node call) {
+        return followValue(call) && call.parts().stream().skip(1).allMatch(this::includes);
+    }
+
+    /** Whether a call begins with a value and has a condition, be there further values or not. */
+    public boolean followValue(Node call) {
         List<Node> parts = call.parts();
-        return parts.size() > 1
-                && !isBoolean(parts.get(0))
-                && parts.stream().skip(1).allMatch(this::includes);
+        return parts.stream().skip(1).anyMatch(this::includes) && !isBoolean(parts.get(0));
     }
 
     /** Whether releases up to 1.3 got a wrong result from a formula: they added its conditions as 1 or 0. */
     public boolean wereAdded(String formula) {
-        return calls(formula).anyMatch(call -> call.text().matches("SUM|AVERAGE") && filter(call));
+        return calls(formula).anyMatch(call -> call.text().matches("SUM|AVERAGE") && followValue(call));
     }
 
     /** The place of an aggregate's first condition. In a column, {@code COUNT([a] > 5)} counts the results of one value. */

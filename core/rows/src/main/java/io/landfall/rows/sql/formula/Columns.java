@@ -108,7 +108,7 @@ final class Columns {
     private Term computed(String column, String formula) {
         try {
             Node whole = Parser.parse(formula);
-            Translation translation = new Translation(this, column, false, false, Map.of());
+            Translation translation = new Translation(this, column, false);
             Term wanted = file.isPreviewOf(column)
                     ? file.infer(whole, translation.zone(whole).local(translation.any(whole)))
                     : new Term(
@@ -144,8 +144,7 @@ final class Columns {
     /** A formula that is true or false. With {@code holds}, each channel keeps its last reading until the next one. */
     Term condition(String subject, String formula, boolean holds) {
         try {
-            return stages.add(
-                    new Translation(this, subject, holds, false, Map.of()).condition(Parser.parse(formula)), subject);
+            return stages.add(new Translation(this, subject, holds).condition(Parser.parse(formula)), subject);
         } catch (FormulaException e) {
             throw e.in(subject, formula);
         }

@@ -209,6 +209,13 @@ record Functions(Translation values, Node call) {
         if (call.text().equals("MIN") || call.text().equals("MAX")) {
             return among(call.text().equals("MIN") ? "least" : "greatest");
         }
+        Formulas file = values.columns().file();
+        if (file.scope().conditions().followValue(call)) { // it may mean the values of one row, or those of all
+            file.complain(
+                    values.subject(),
+                    Message.of("formula.condition-among-values").with("function", call.text()));
+            return Translation.NUMBER;
+        }
         List<Term> numbers = summands();
         Term sum = numbers.stream()
                 .map(number ->
@@ -223,7 +230,7 @@ record Functions(Translation values, Node call) {
                 : Numbers.calculate(sum, "/", new Term(count, Term.INTEGER));
     }
 
-    /** A condition among numbers counts as 1 or 0, although it was most likely meant to choose rows. */
+    /** What only its type shows to be true or false, such as a looked-up value, counts as 1 or 0 among numbers. */
     private List<Term> summands() {
         List<Term> terms = call.parts().stream()
                 .map(part -> values.like(part, Translation.NUMBER))

@@ -11,6 +11,10 @@ record OfFile(Translation values, Node call) {
     private static final Term ALL_ROWS = Term.condition("true");
 
     Term translate() {
+        return new RowFilter(values, call).ifDecided(aggregate());
+    }
+
+    private Term aggregate() {
         int first = Conditions.firstOf(call);
         call.require(first, Integer.MAX_VALUE);
         Optional<Term> filter = new RowFilter(values, call).translate();
@@ -73,10 +77,15 @@ record OfFile(Translation values, Node call) {
         return select(takesHeld ? held : "coalesce(" + own + ", " + held + ")", rows, value.type());
     }
 
+    /** As in a figure, a run whose clock starts again has none: the order of time would mix its parts. */
     private Term duration(Term rows) {
+        String seconds = values.columns().seconds().sql();
+        String back = OverRows.stepBack(values, seconds);
+        values.columns().remarkOn(back, row -> Message.of("formula.no-duration").with("row", Long.valueOf(row)));
         String sql = """
-                (SELECT coalesce(fsum(_step), 0) FROM (SELECT CASE WHEN %2$s AND lag(%2$s) OVER w THEN %3$s - lag(%3$s) OVER w END AS _step
+                (SELECT CASE WHEN count(_back) = 0 THEN coalesce(fsum(_step), 0) END
+                  FROM (SELECT CASE WHEN %2$s AND lag(%2$s) OVER w THEN %3$s - lag(%3$s) OVER w END AS _step, %4$s AS _back
                   FROM %1$s WHERE %3$s IS NOT NULL WINDOW w AS (ORDER BY %3$s, _row)))""";
-        return values.window(sql.formatted(Stages.ROWS, rows.sql(), new OverRows(values, call).seconds()), Term.DOUBLE);
+        return values.window(sql.formatted(Stages.ROWS, rows.sql(), seconds, back), Term.DOUBLE);
     }
 }

@@ -4,8 +4,6 @@ import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.sql.recording.Terms;
-import java.util.Map;
-import java.util.Optional;
 
 /** Translates the functions that give each row a value from the rows around or before it. They skip empty cells, so a slow channel keeps its own rate. */
 record OverRows(Translation values, Node call) {
@@ -20,18 +18,17 @@ record OverRows(Translation values, Node call) {
         }
         int count = call.text().equals("SMOOTH") ? 2 : 1;
         call.require(count, call.text().matches("LAST|INTEGRAL") ? Integer.MAX_VALUE : count);
-        Translation plain = values.within(Map.of(), false);
+        Translation plain = values.outside();
         Term value = call.text().matches("LAST|PREVIOUS") ? plain.any(call.part(0)) : plain.number(call.part(0));
-        Optional<Term> filter = new RowFilter(plain, call).translate();
+        RowFilter rows = new RowFilter(plain, call);
+        Term chosen = rows.translate().map(value::onlyIf).orElse(value);
         return switch (call.text()) {
-            case "LAST" -> values.last(filter.map(value::onlyIf).orElse(value));
+            case "LAST" -> rows.ifDecided(values.last(chosen));
             case "PREVIOUS" ->
                 values.window("lag(" + value.sql() + " IGNORE NULLS) OVER (ORDER BY _row)", value.type());
             case "SMOOTH" -> values.held(smooth(value));
             case "DERIVATIVE" -> values.held(overTime(value, value, SLOPE, "_step"));
-            default ->
-                values.held(overTime(
-                        value, filter.map(value::onlyIf).orElse(value), TRAPEZOID, "sum(_step) OVER (ORDER BY _t)"));
+            default -> rows.ifDecided(values.held(overTime(value, chosen, TRAPEZOID, "sum(_step) OVER (ORDER BY _t)")));
         };
     }
 
@@ -60,15 +57,19 @@ record OverRows(Translation values, Node call) {
     }
 
     /** Rows are taken in the order of their times, which mixes the parts of a run whose clock starts again. */
-    String seconds() {
+    private String seconds() {
         String seconds = values.columns().seconds().sql();
-        if (values.columns().file().scope().isRecording()) {
-            values.columns()
-                    .remarkOn(
-                            "CASE WHEN %1$s < lag(%1$s IGNORE NULLS) OVER (ORDER BY _row) - 1 THEN _row END"
-                                    .formatted(seconds),
-                            row -> Message.of("formula.time-goes-back").with("row", Long.valueOf(row)));
-        }
+        values.columns()
+                .remarkOn(
+                        stepBack(values, seconds),
+                        row -> Message.of("formula.time-goes-back").with("row", Long.valueOf(row)));
         return seconds;
+    }
+
+    /** A term for the number of a row whose time is more than a second before that of the row before. A table needs no order. */
+    static String stepBack(Translation values, String seconds) {
+        return values.columns().file().scope().isRecording()
+                ? "CASE WHEN %1$s < lag(%1$s IGNORE NULLS) OVER (ORDER BY _row) - 1 THEN _row END".formatted(seconds)
+                : "CAST(NULL AS BIGINT)";
     }
 }

@@ -13,16 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Translates the conditions of an aggregate. A text names a phase, which also holds for the aggregates inside the other conditions. */
 record RowFilter(Translation values, Node call) {
     /** Whether a row meets them all; empty if all rows count. */
     Optional<Term> translate() {
         Map<String, String> phases = phases();
-        // A stretch of time must not end at each row between the readings of a slow channel.
-        boolean holds = call.text().matches("DURATION|INTEGRAL")
-                && values.columns().file().scope().isRecording();
-        Translation inner = values.within(phases, holds);
+        Translation inner = inner();
         List<String> tests = new ArrayList<>();
         phases.forEach((column, name) ->
                 tests.add("lower(" + values.columns().get(column).asText() + ") = lower(" + Terms.text(name) + ")"));
@@ -32,6 +30,29 @@ record RowFilter(Translation values, Node call) {
         return tests.isEmpty()
                 ? Optional.empty()
                 : Optional.of(values.window("(" + String.join(" AND ", tests) + ")", Term.BOOLEAN));
+    }
+
+    /** A stretch of time must not end at each row between the readings of a slow channel. */
+    private Translation inner() {
+        boolean holds = call.text().matches("DURATION|INTEGRAL")
+                && values.columns().file().scope().isRecording();
+        return values.within(phases(), holds);
+    }
+
+    /** Empties the aggregate's result if a test of a parameter can't be decided in any row. It would seem that no row meets it. */
+    Term ifDecided(Term result) {
+        return conditions().stream()
+                .flatMap(RowFilter::tests)
+                .filter(test -> test.all().stream().anyMatch(values::isParameter))
+                .map(test -> "(SELECT count(" + inner().condition(test).sql() + ") > 0 FROM " + Stages.ROWS + ")")
+                .map(sql -> values.window(sql, Term.BOOLEAN))
+                .reduce(result, Term::onlyIf);
+    }
+
+    private static Stream<Node> tests(Node condition) {
+        return condition.kind() == Kind.WORD && condition.text().matches("AND|OR|NOT")
+                ? condition.parts().stream().flatMap(RowFilter::tests)
+                : Stream.of(condition);
     }
 
     /** Whether a condition compares with another aggregate, as {@code [x] = MAX([x])} does. */

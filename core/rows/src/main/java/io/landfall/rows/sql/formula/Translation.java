@@ -26,13 +26,25 @@ import java.util.stream.Stream;
  *
  * @param subject whose formula it is
  * @param holds whether a channel keeps its last reading until the next one
- * @param compares whether a placeholder stays a number, so that {@code IF([x] < -9000, 0, [x])} finds it
  * @param phases by their columns, those that the aggregate names whose condition this is
  */
-record Translation(Columns columns, String subject, boolean holds, boolean compares, Map<String, String> phases) {
+record Translation(Columns columns, String subject, boolean holds, Use use, Map<String, String> phases) {
     static final Term NUMBER = Term.EMPTY.as(Term.DOUBLE);
     private static final Term TEXT = Term.EMPTY.as(Term.TEXT);
     private static final String DAY_MICROS = "864e8";
+
+    /** What a part is read for. */
+    enum Use {
+        VALUE,
+        /** Only here a placeholder stays a number, so that {@code IF([x] < -9000, 0, [x])} finds it. */
+        COMPARISON,
+        /** All within the conditions of an aggregate. As in a figure, −9999 neither chooses a row nor ends a duration. */
+        FILTER
+    }
+
+    Translation(Columns columns, String subject, boolean holds) {
+        this(columns, subject, holds, Use.VALUE, Map.of());
+    }
 
     Term any(Node node) {
         return like(node, Term.EMPTY);
@@ -113,12 +125,17 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     }
 
     Translation withoutHolding() {
-        return new Translation(columns, subject, false, false, phases);
+        return new Translation(columns, subject, false, use == Use.FILTER ? use : Use.VALUE, phases);
+    }
+
+    /** For the parts of a function that does not take the phase of the aggregate around it. */
+    Translation outside() {
+        return new Translation(columns, subject, false, use, Map.of()).withoutHolding();
     }
 
     /** For the conditions of an aggregate. */
     Translation within(Map<String, String> named, boolean holding) {
-        return new Translation(columns, subject, holding, false, named);
+        return new Translation(columns, subject, holding, Use.FILTER, named);
     }
 
     Term held(Term term) {
@@ -159,7 +176,7 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     private Term column(String written) {
         FormulaNames names = columns.file().scope().names();
         String name = names.only(written).orElseThrow(() -> names.ambiguous(written, names.find(written)));
-        return held(compares ? columns.get(name) : columns.measured(name));
+        return held(use == Use.COMPARISON ? columns.get(name) : columns.measured(name));
     }
 
     private Term parameter(String name, Term model) {
@@ -251,7 +268,8 @@ record Translation(Columns columns, String subject, boolean holds, boolean compa
     }
 
     private Term comparison(Node node) {
-        List<Term> sides = new Translation(columns, subject, holds, true, phases).alike(node.parts());
+        Use ofSides = use == Use.FILTER ? use : Use.COMPARISON;
+        List<Term> sides = new Translation(columns, subject, holds, ofSides, phases).alike(node.parts());
         String sign = node.text();
         boolean isEquality = sign.equals("=") || sign.equals("<>");
         BigDecimal tolerance = BigDecimal.ZERO;
