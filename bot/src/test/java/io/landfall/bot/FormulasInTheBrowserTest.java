@@ -169,7 +169,7 @@ final class FormulasInTheBrowserTest {
         apply("#parameter li");
         browser.await("#parameter li", "обязательный, не больше 7,5");
         click("#save");
-        browser.await(".in-words");
+        browser.await("main", "Ожидаемые параметры: Масса <b>: обязательный, не больше 7,5");
         assertThat(inForce.contract().get(ContractKeys.PARAMETERS))
                 .containsExactly(new ParameterRule(
                         "Масса <b>",
@@ -183,7 +183,7 @@ final class FormulasInTheBrowserTest {
         browser.await(".typed-parameters input").sendKeys("4,5");
         assertThat(PageFit.problems(browser, "question-parameters")).isEmpty();
         click(".typed-parameters button");
-        browser.await(".tabs [aria-current][href$=files]");
+        browser.await("main", "Требуют внимания");
         assertThat(lastArguments)
                 .containsEntry("fileId", run.fileId())
                 .containsEntry("choice", "typed")
