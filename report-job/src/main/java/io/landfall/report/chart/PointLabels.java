@@ -13,11 +13,12 @@ import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleEdge;
 
-/** The texts at the extremes and limits of a panel. Each takes the first place beside its point that is free and within the panel. */
+/** The texts at the extremes and limits of a panel. Each takes the first place beside its point that is within the panel and hides no other text or point. */
 final class PointLabels extends AbstractXYAnnotation {
     private static final long serialVersionUID = 1;
     private static final double HEIGHT = 8.5;
     private static final double GAP = 2;
+    private static final double DOT_RADIUS = 1.5;
     private static final Color BACKGROUND = new Color(255, 255, 255, 190);
 
     private final transient List<Label> labels = new ArrayList<>();
@@ -38,11 +39,17 @@ final class PointLabels extends AbstractXYAnnotation {
             int renderer,
             PlotRenderingInfo info) {
         surface.setFont(Typeface.REGULAR.font(7));
-        List<Rectangle2D> taken = new ArrayList<>();
-        for (Label label : labels) {
+        List<Rectangle2D> points = labels.stream()
+                .map(label -> around(
+                        times.valueToJava2D(label.point().x(), area, RectangleEdge.BOTTOM),
+                        plot.getRangeAxis(label.axis()).valueToJava2D(label.point().y(), area, RectangleEdge.LEFT)))
+                .toList();
+        List<Rectangle2D> taken = new ArrayList<>(points);
+        for (int i = 0; i < labels.size(); i++) {
+            Label label = labels.get(i);
             List<Rectangle2D> places = places(
-                    times.valueToJava2D(label.point().x(), area, RectangleEdge.BOTTOM),
-                    plot.getRangeAxis(label.axis()).valueToJava2D(label.point().y(), area, RectangleEdge.LEFT),
+                    points.get(i).getCenterX(),
+                    points.get(i).getCenterY(),
                     surface.getFontMetrics()
                             .getStringBounds(label.text(), surface)
                             .getWidth(),
@@ -58,6 +65,10 @@ final class PointLabels extends AbstractXYAnnotation {
             surface.setPaint(label.color());
             surface.drawString(label.text(), (float) place.getX(), (float) (place.getMaxY() - GAP));
         }
+    }
+
+    private static Rectangle2D around(double x, double y) {
+        return new Rectangle2D.Double(x - DOT_RADIUS, y - DOT_RADIUS, 2 * DOT_RADIUS, 2 * DOT_RADIUS);
     }
 
     /** The best one first: it extends towards the middle, since a number that is cut at the edge would read as another. */
