@@ -61,7 +61,7 @@ public final class Message implements Serializable {
         return Message.of("row.uncoded").with("text", english);
     }
 
-    /** Several messages as one, separated by semicolons. */
+    /** Several messages as one, separated by semicolons unless they are whole sentences. */
     public static Message all(List<Message> messages) {
         return switch (messages.size()) {
             case 0 -> NONE;

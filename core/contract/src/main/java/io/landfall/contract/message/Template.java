@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The sentence of a code in one language. Quotes and all other braces are plain text.
@@ -31,6 +30,7 @@ final class Template {
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,values?|,formula|,example))?}");
     private static final Pattern NAMED_VALUE = Pattern.compile("(?<= = )-?\\d+[.-][-\\d.:T ]+(?=;|$)");
+    private static final Pattern SENTENCE = Pattern.compile("(?s)\\p{Lu}.*\\.");
 
     private final Language language;
     private final Set<String> names = new HashSet<>();
@@ -102,9 +102,25 @@ final class Template {
 
     private String text(Object value, String separator) {
         if (value instanceof List<?> items) {
-            return items.stream().map(item -> text(item, separator)).collect(Collectors.joining(separator));
+            return joined(items, separator);
         }
         return value instanceof Message message ? message.in(language) : value.toString();
+    }
+
+    /** Messages that are whole sentences need no semicolon between them. */
+    private String joined(List<?> items, String separator) {
+        StringBuilder joined = new StringBuilder();
+        boolean isAfterSentence = false;
+        String next = "";
+        for (Object item : items) {
+            String text = text(item, separator);
+            boolean isSentence = item instanceof Message && SENTENCE.matcher(text).matches();
+            joined.append(isAfterSentence && isSentence && separator.equals("; ") ? " " : next)
+                    .append(text);
+            isAfterSentence = isSentence;
+            next = separator;
+        }
+        return joined.toString();
     }
 
     private static long count(Object value) {

@@ -59,6 +59,14 @@ class MessageTest {
     }
 
     @Test
+    void putsNoSemicolonBetweenWholeSentences() {
+        List<Message> parts = List.of(
+                Message.text("It is late."), Message.text("It is short."), Message.text("7 kg."), Message.text("8 m"));
+
+        assertThat(Message.all(parts).in(Language.ENGLISH)).isEqualTo("It is late. It is short.; 7 kg.; 8 m");
+    }
+
+    @Test
     void joinsListsAndGroupsDigitsAsTheLanguageDoes() {
         Message files = Message.of("wait.companions").with("files", List.of("a and b", "c"));
         Message rows = Message.of("try.rejected").with("rows", 12_345);
