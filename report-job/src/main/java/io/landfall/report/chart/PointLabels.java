@@ -42,7 +42,8 @@ final class PointLabels extends AbstractXYAnnotation {
         List<Rectangle2D> points = labels.stream()
                 .map(label -> around(
                         times.valueToJava2D(label.point().x(), area, RectangleEdge.BOTTOM),
-                        plot.getRangeAxis(label.axis()).valueToJava2D(label.point().y(), area, RectangleEdge.LEFT)))
+                        plot.getRangeAxis(label.axis())
+                                .valueToJava2D(label.point().y(), area, RectangleEdge.LEFT)))
                 .toList();
         List<Rectangle2D> taken = new ArrayList<>(points);
         for (int i = 0; i < labels.size(); i++) {

@@ -114,7 +114,8 @@ final class Template {
         String next = "";
         for (Object item : items) {
             String text = text(item, separator);
-            boolean isSentence = item instanceof Message && SENTENCE.matcher(text).matches();
+            boolean isSentence =
+                    item instanceof Message && SENTENCE.matcher(text).matches();
             joined.append(isAfterSentence && isSentence && separator.equals("; ") ? " " : next)
                     .append(text);
             isAfterSentence = isSentence;
