@@ -12,6 +12,7 @@ import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.totals.report.PeriodCommands;
 import java.time.Clock;
@@ -94,14 +95,14 @@ public final class ReportDeliveries implements DeliveryReaction {
                 report.undated()
                         ? texts.get("report.undated")
                         : texts.get("period", texts.day(report.from()), texts.day(report.to())));
-        if (report.revision() > 1 && !PeriodCommands.isDraft(report.commandId())) {
+        if (isLaterRevision(report)) {
             caption.line().say("report.revision", report.revision());
         }
         List<Content.Document> documents = new ArrayList<>();
         for (EventData.Document document : sorted(report.documents())) {
             if (document.bytes() <= MOST_BYTES) {
                 documents.add(new Content.Document(
-                        name(report, document), document.path(), document.bytes(), document.sha256()));
+                        name(report, document, texts), document.path(), document.bytes(), document.sha256()));
             } else {
                 caption.line().say("report.large").text(" ").name(document.path());
             }
@@ -114,13 +115,21 @@ public final class ReportDeliveries implements DeliveryReaction {
                 : new Content.Report(report.reportId(), report.dataset(), documents, caption.markup());
     }
 
-    /** What people call a document, as far as it can be a file's name. */
-    static String name(EventData.ReportReady report, EventData.Document document) {
+    private static boolean isLaterRevision(EventData.ReportReady report) {
+        return report.revision() > 1 && !PeriodCommands.isDraft(report.commandId());
+    }
+
+    /** What people call a document, as far as it can be a file's name. A later revision adds its number, as in the outbox. */
+    static String name(EventData.ReportReady report, EventData.Document document, Texts texts) {
         String title = report.fileName()
                 .replaceAll("[\\\\/:*?\"<>|]+", " ")
                 .replaceAll("\\s+", " ")
                 .strip();
-        return UntrustedText.line(title.isEmpty() ? report.dataset() : title, LONGEST_NAME) + "." + document.kind();
+        String name = UntrustedText.line(title.isEmpty() ? report.dataset() : title, LONGEST_NAME);
+        if (isLaterRevision(report)) {
+            name = texts.said(Message.of("form.revision").with("name", name).with("revision", report.revision()));
+        }
+        return name + "." + document.kind();
     }
 
     @Override

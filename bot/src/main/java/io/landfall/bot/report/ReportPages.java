@@ -140,7 +140,7 @@ public final class ReportPages implements WebFeature {
         } catch (IOException | UndeliverableException e) {
             throw new NotFoundResponse(); // removed meanwhile, or none of ours
         }
-        String name = ReportDeliveries.name(report, document);
+        String name = ReportDeliveries.name(report, document, Pages.texts(context));
         String shown = kind.equals("pdf") ? "inline" : "attachment";
         new Download(
                         context,
