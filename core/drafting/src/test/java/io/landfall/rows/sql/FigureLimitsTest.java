@@ -212,6 +212,19 @@ class FigureLimitsTest {
     }
 
     @Test
+    void findsAPhaseThatTheFileNamesInAnyCase() throws Exception {
+        DatasetContract contract = Reading.contract(
+                "{name: t, logicalType: number}, {name: mode, logicalType: string}, {name: thrust, logicalType: number}",
+                REPORT,
+                """
+                limits: [{figure: 'DURATION("Burn")', atMost: 10}, {figure: 'MAX([thrust]; "IDLE")', atMost: 19}]""");
+        String text = text(40, t -> t + (t < 20 ? ",idle," : ",burn,") + t).replace("valve", "mode");
+
+        assertThat(limits(runs.of(contract, text), "verdict", "worst", "measured_share"))
+                .containsExactly("fail|19.0|1.0", "pass|19.0|1.0");
+    }
+
+    @Test
     void doesNotJudgeAChannelThatIsZeroedByFrozenReadings() throws Exception {
         Random noise = new Random(1);
         String text =

@@ -85,15 +85,28 @@ final class FigureCoverage {
                         .map(why -> about(input, why));
     }
 
-    private LimitSql unbounded(Figure.Input input, Optional<BigDecimal> allowedGap) {
+    private LimitSql unbounded(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
         return sql(new Limit(
                 input.column().orElse("_row"),
                 Optional.empty(),
                 Optional.empty(),
                 BigDecimal.ZERO,
-                input.phase(),
+                spelled(input.phase()),
                 allowedGap,
                 Limit.Formulas.NONE));
+    }
+
+    /** A formula finds a phase in any case, and a limit only as the rows spell it. */
+    private Optional<String> spelled(Optional<String> phase) throws SQLException {
+        Optional<String> column = request.scope().phase();
+        if (phase.isEmpty() || column.isEmpty()) {
+            return phase;
+        }
+        String query = """
+                SELECT _spelling FROM (SELECT CAST(%s AS VARCHAR) AS _spelling FROM %s)
+                WHERE lower(_spelling) = lower(%s) ORDER BY _spelling = %3$s DESC, _spelling LIMIT 1
+                """.formatted(Terms.name(column.get()), ResultTables.STORED, Terms.text(phase.get()));
+        return engine.texts(query).stream().map(row -> row.get(0)).findFirst().or(() -> phase);
     }
 
     private LimitCoverage coverage(LimitSql sql) throws SQLException {

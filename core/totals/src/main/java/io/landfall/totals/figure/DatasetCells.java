@@ -208,9 +208,23 @@ final class DatasetCells {
         Selection chosen =
                 aggregate.named().keySet().stream().anyMatch(keys::isOfLines) ? line.without(keys::isOfLines) : line;
         for (Map.Entry<String, String> named : aggregate.named().entrySet()) {
-            chosen = chosen.with(named.getKey(), named.getValue());
+            chosen = chosen.with(named.getKey(), spelled(named.getKey(), named.getValue(), line));
         }
         return chosen;
+    }
+
+    /** As in a column, a phase that only the files name may be written in another case. An exact spelling goes first. */
+    private String spelled(String group, String written, Selection line) {
+        boolean isPhaseOfFiles = rules.contract().evaluation().phases().isEmpty()
+                && Recording.of(rules.contract()).flatMap(Recording::phase).equals(Optional.of(group));
+        if (!isPhaseOfFiles) {
+            return written;
+        }
+        List<String> alike = line.period().stream()
+                .map(cell -> key(cell, group))
+                .filter(written::equalsIgnoreCase)
+                .toList();
+        return alike.isEmpty() || alike.contains(written) ? written : alike.get(0);
     }
 
     /** If it {@code takesSums}, a mean over periods is not divided by their number. */
