@@ -18,6 +18,7 @@
   <th scope="row"><div><input type="checkbox" name="run" value="${run.version().id()}" aria-label="${run.name()}"><a href="${run.address()}"><bdi>${run.name()}</bdi></a></div></th>
   <td class="judged">@template.campaign.verdict(texts, run.verdict().verdict())
     @for(var reason : run.verdict().labelled(readings.contract(), texts.language()).eachReason())<small><bdi>${texts.said(reason)}</bdi></small> @endfor
+    @for(var problem : run.parameterProblems())<small class="older"><bdi>${texts.said(problem)}</bdi></small> @endfor
     @if(run.shortness().isPresent())<small class="older">${texts.said(run.shortness().get())}</small>@endif
     @if(run.isOutdated())<small class="older">${texts.get(isWorking ? "campaign.working" : "campaign.outdated")}</small>@endif
     @if(run.isStuck() && !isWorking)<small><a href="${run.newestAddress()}">${texts.get("campaign.stuck")}</a></small>@endif

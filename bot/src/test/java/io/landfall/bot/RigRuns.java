@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs of a test rig as the job and the publisher store them. Each has 600 rows, ten a second, and an oil reading in each tenth. */
 final class RigRuns {
@@ -74,6 +75,7 @@ final class RigRuns {
     private String computed = "";
     private List<String> steps = List.of();
     private Map<String, String> further = Map.of();
+    private List<Message> notes = List.of();
 
     RigRuns(NameNodeStub hdfs, LoneBot lone) throws IOException {
         this.hdfs = hdfs;
@@ -151,6 +153,11 @@ final class RigRuns {
         further = parameters;
     }
 
+    /** Further notes of the next runs. */
+    void haveNotes(Message... given) {
+        notes = List.of(given);
+    }
+
     private LedgerEntry seal(String name, int peak) {
         FileRef first = new FileRef("rig", FileRef.idOf("rig", name), 1, name);
         FileRef file = history.state
@@ -176,7 +183,8 @@ final class RigRuns {
                 .contract("1.0.0", contract)
                 .steps(steps)
                 .companions(List.of(), parameters)
-                .codedNotes(List.of(verdict.note()))
+                .codedNotes(
+                        Stream.concat(Stream.of(verdict.note()), notes.stream()).toList())
                 .build();
     }
 

@@ -8,10 +8,12 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.ExpectedParameters;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.message.Message;
 import io.landfall.totals.verdict.RunVerdict;
 import io.landfall.totals.verdict.UsualLength;
 import java.io.IOException;
@@ -54,7 +56,7 @@ final class Campaign {
         this.contracts = contracts;
     }
 
-    private record Sealed(RunVerdict verdict, Map<String, String> parameters) {}
+    private record Sealed(RunVerdict verdict, Map<String, String> parameters, List<Message> parameterProblems) {}
 
     private record Counting(long change, List<Version> versions, Set<String> unreadPaths) {
         static Counting of(DatasetState state) {
@@ -100,6 +102,7 @@ final class Campaign {
                                     ? " (" + version.stored().file().generation() + ")"
                                     : ""),
                     own.parameters(),
+                    own.parameterProblems(),
                     own.verdict(),
                     !isCurrent.test(version),
                     earlierOf(version)
@@ -192,7 +195,10 @@ final class Campaign {
                         stored,
                         new Sealed(
                                 RunVerdict.of(entry.codedNotes()).orElse(RunVerdict.NO_LIMITS),
-                                labelled(NestedValues.withWholeLists(entry.parameters()))));
+                                labelled(NestedValues.withWholeLists(entry.parameters())),
+                                entry.codedNotes().stream()
+                                        .filter(ExpectedParameters::isProblem)
+                                        .toList()));
             }
         }
         return found;

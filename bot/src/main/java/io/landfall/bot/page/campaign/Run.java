@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.totals.verdict.RunVerdict;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  *
  * @param name of its file, with its generation if other runs have that name too; external text
  * @param parameters by what people call them; external text
+ * @param parameterProblems which parameters are missing or wrong; the verdict is that of the limits alone
  * @param isOutdated whether other formulas, limits or rules made its rows than are in force
  * @param before its verdict under the earlier ones, if it was evaluated again since
  * @param isStuck whether the last attempt to read its file failed or asks
@@ -21,6 +23,7 @@ public record Run(
         Version version,
         String name,
         Map<String, String> parameters,
+        List<Message> parameterProblems,
         RunVerdict verdict,
         boolean isOutdated,
         Optional<RunVerdict> before,
