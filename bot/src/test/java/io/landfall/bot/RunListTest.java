@@ -32,7 +32,7 @@ class RunListTest {
                     .with("problem", Message.of("parameter.missing").with("names", List.of("Mass"))));
             rig.add("bare.csv", 5);
 
-            URI runs = URI.create("http://127.0.0.1:" + server.port() + "/datasets/rig");
+            URI runs = URI.create("http://127.0.0.1:" + server.port() + "/datasets/rig/runs");
             String page = HttpClient.newHttpClient()
                     .send(HttpRequest.newBuilder(runs).build(), HttpResponse.BodyHandlers.ofString())
                     .body();

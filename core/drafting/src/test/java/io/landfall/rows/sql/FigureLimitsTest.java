@@ -225,6 +225,17 @@ class FigureLimitsTest {
     }
 
     @Test
+    void doesNotJudgeTheDurationOfAPhaseThatTheFileNeverNames() throws Exception {
+        DatasetContract contract = Reading.contract(
+                "{name: t, logicalType: number}, {name: mode, logicalType: string}, {name: thrust, logicalType: number}",
+                REPORT,
+                "limits: [{figure: 'DURATION(\"brun\")', atMost: 10}]");
+        String text = text(40, t -> t + (t < 20 ? ",idle," : ",burn,") + t).replace("valve", "mode");
+
+        assertThat(limits(runs.of(contract, text), "verdict")).containsExactly("not judged");
+    }
+
+    @Test
     void doesNotJudgeAChannelThatIsZeroedByFrozenReadings() throws Exception {
         Random noise = new Random(1);
         String text =

@@ -140,6 +140,11 @@ final class FigureCoverage {
         if (input.column().isPresent() && !any("_applies AND " + isFilled)) {
             return Optional.of(Message.of("verdict.no-readings"));
         }
+        // If the file names the phases, one that never occurs can't be distinguished from a misspelt one.
+        if (input.phase().isPresent() && request.sql().evaluation().phases().isEmpty() && !any("_applies")) {
+            return Optional.of(Message.of("verdict.phase-absent")
+                    .with("phase", input.phase().get()));
+        }
         if (request.scope().isRecording() && !gaps.hasTime() && any("_applies AND NOT " + isFilled)) {
             return Optional.of(Message.of("verdict.untimed"));
         }
