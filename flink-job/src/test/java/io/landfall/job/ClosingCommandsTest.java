@@ -213,14 +213,14 @@ class ClosingCommandsTest {
     }
 
     @Test
-    void sendersCanBeRenamedButNotJoined() throws Exception {
-        String senders = ADDITIONS + ", {property: landfall.senders, value: [{name: North, files: [a.csv]%s}]}";
-        OfficeDataset sales = closedMarch("joined", senders.formatted("}, {name: South, files: [b.csv]"), "A,03-01,10");
+    void aSenderWithClosedRowsCanBeRenamedButNotJoined() throws Exception {
+        String senders = ADDITIONS + ", {property: landfall.senders, value: [{name: North, files: [b.csv]%s}]}";
+        OfficeDataset sales = closedMarch("joined", senders.formatted("}, {name: South, files: [a.csv]"), "A,03-01,10");
 
         assertThatThrownBy(() ->
                         sales.apply(OfficeDataset.contract("joined", senders.formatted(", formerNames: [South]"))))
                 .hasMessageContaining("other rows may count");
-        sales.apply(OfficeDataset.contract("joined", senders.formatted("}, {name: Coast, id: South, files: [b.csv]")));
+        sales.apply(OfficeDataset.contract("joined", senders.formatted("}, {name: Coast, id: South, files: [a.csv]")));
     }
 
     @Test
