@@ -136,12 +136,17 @@ class RecordingSummaryTest {
                 "Brakes {{x.y}}",
                 "title.1",
                 "Rig 7",
+                "title.2",
+                "Tyre bar 2,4",
+                "title.Tyre",
+                "2.4 bar",
                 "title.Road",
                 "dry");
         warehouse.sealWith(plan, values, file, new RowCounts(1, 1, 0, 0), part);
 
         assertThat(DocumentTexts.docx(document(report(file), "docx")))
-                .contains("Aim: Brakes {{x.y}}", "Heading of the file|Rig 7", "Road|dry")
+                .contains("Aim: Brakes {{x.y}}", "Heading of the file|Rig 7", "Road|dry", "Tyre|2.4 bar")
+                .noneMatch(line -> line.contains("Tyre bar"))
                 .containsSequence("Condition|Value", "Driver|" + FORMULA, "Gears 9|1.4", "Gears 10|0.7");
     }
 

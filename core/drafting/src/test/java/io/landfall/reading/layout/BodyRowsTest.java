@@ -56,6 +56,20 @@ class BodyRowsTest {
     }
 
     @Test
+    void namesANumberThatHasItsUnitInACellOfItsOwn() throws IOException {
+        String title = "Bore,mm,\"12,125\"\nLoad,\"0,5\",kN\nRig,North,4\n\n";
+
+        assertThat(Reading.of(ASK, title + HEADER + BODY).trial().parameters())
+                .containsOnlyKeys("title.1", "title.2", "title.3", "title.Bore", "title.Load")
+                .containsEntry("title.Bore", "12.125 mm")
+                .containsEntry("title.Load", "0.5 kN");
+        assertThat(Reading.of(ASK, "Bore,mm,\"12,125\"\n\n" + HEADER + BODY)
+                        .trial()
+                        .parameters())
+                .containsEntry("title.Bore", "12,125 mm");
+    }
+
+    @Test
     void takesNoColonBetweenBarsForTheEndOfAName() throws IOException {
         assertThat(Reading.of(ASK, "LOG|v2|:|x\n\n" + HEADER + BODY).trial().parameters())
                 .isEqualTo(Map.of("title.1", "LOG|v2|:|x"));

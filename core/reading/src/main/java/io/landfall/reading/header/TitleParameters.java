@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 /**
  * Keeps what the lines above the header say as the file's parameters: {@code Station: 27612} is {@code title.Station}, and
  * any other line is {@code title.<number of the line>}. A list such as {@code rig="B 4", load=2 kN} gives one for each item.
+ * Three cells with a name, a unit and a number also give one by that name.
  */
 public final class TitleParameters {
     private static final int MAX_PARAMETERS = 100;
@@ -53,6 +54,11 @@ public final class TitleParameters {
                 parameters.put("title." + row.line(), line);
             }
         }
+        TitleQuantities.in(titles).forEach((name, value) -> {
+            if (parameters.size() < MAX_PARAMETERS) {
+                parameters.putIfAbsent("title." + name, value);
+            }
+        });
         return parameters;
     }
 

@@ -62,7 +62,9 @@ public final class FileParameters {
             LedgerEntry entry = file.entry();
             Map<String, String> values = new TreeMap<>(order);
             values.putAll(entry.parameters());
-            values.entrySet().removeIf(line -> listsUnits(line.getKey(), line.getValue(), units));
+            values.entrySet()
+                    .removeIf(line -> listsUnits(line.getKey(), line.getValue(), units)
+                            || isNamedToo(line.getKey(), line.getValue(), entry.parameters()));
             values.forEach((name, value) -> parameters.add(parameter(file, name, value)));
         }
     }
@@ -75,6 +77,19 @@ public final class FileParameters {
                 .findFirst()
                 .orElse(name);
         return new Parameter(file, name, label, value, field(whole, whole.equals(name) ? label : ""), whole);
+    }
+
+    /** A line such as {@code Bore mm 12} is stored whole, and as {@code Bore} with the value {@code 12 mm}. */
+    private static boolean isNamedToo(String name, String line, Map<String, String> all) {
+        return name.matches("title\\.\\d+")
+                && all.entrySet().stream()
+                        .filter(named -> named.getKey().matches("title\\.\\p{L}.*"))
+                        .map(named -> named.getKey().substring(TITLE.length()) + " " + named.getValue())
+                        .anyMatch(named -> sortedWords(named).equals(sortedWords(line)));
+    }
+
+    private static List<String> sortedWords(String text) {
+        return NO_WORD.splitAsStream(text).sorted().toList();
     }
 
     /** Whether a line of the title is the units of the columns. A colon in {@code hh:mm} may have split it into a name and a value. */
