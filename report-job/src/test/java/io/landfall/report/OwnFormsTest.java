@@ -670,6 +670,50 @@ class OwnFormsTest {
     }
 
     @Test
+    void aValueHasTheSameDigitsAndSignInFiguresLimitsAndJoinedTexts() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        runs.declare(
+                """
+                {name: t, logicalType: integer},
+                {name: p, physicalName: F/kN, logicalType: number, customProperties: [{property: landfall.unit, value: kN}]}""",
+                "columns: {time: t}, language: ru",
+                "{property: landfall.limits, value: [{column: p, atMost: 200}, {column: p, atMost: 123.45}, {column: p, atLeast: 123.454}]}");
+        FileRef file = runs.seal(
+                "a.csv",
+                Map.of("plan.ohms", "4.10", "plan.firmware", "2.10"),
+                "SELECT t::BIGINT AS t, 123.45432198::DOUBLE AS p FROM range(2) AS times(t)",
+                Map.of(ResultTable.LIMITS, """
+                        (number, column_name, at_least, at_most, verdict, worst, worst_row)
+                        VALUES (1, 'p', NULL, 200, 'pass', 123.45432198, 1), (2, 'p', NULL, 123.45, 'fail', 123.45432198, 1),
+                               (3, 'p', 123.454, NULL, 'pass', 123.45432198, 1)"""));
+        upload(
+                "rig",
+                word(
+                        "Наибольшая сила|{{MAX([p]) & \" кН, п. 3.1\"}}|{{[ohms] & \" Ом, \" & [firmware]}}",
+                        "Сравнение текстов|{{IF(1.5 & \"\" = \"1.5\"; \"равны\"; \"нет\")}}",
+                        "Результат по каждому из пределов|{{limit quantity}}|{{limit measured}}"),
+                "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .containsSubsequence(
+                        "Наибольшая сила|123,45 кН, п. 3.1|4,10 Ом, 2.10",
+                        "Сравнение текстов|равны",
+                        "Результат по каждому из пределов|F/kN|123,45",
+                        "Результат по каждому из пределов|F/kN|123,454",
+                        "Результат по каждому из пределов|F/kN|123,454");
+    }
+
+    @Test
+    void aNegativeNumberInASentenceHasASignThatNoLineEndsWith() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        FileRef file = run(runs);
+        upload("rig", word("Down to {{-MAX([p])}} bar|{{-MAX([p])}}|{{\"from -2.5 (-3), 4-5, a -1.csv\"}}"), "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .contains("Down to −82.5 bar|-82.5|from −2.5 (−3), 4-5, a -1.csv");
+    }
+
+    @Test
     void aMarkInAShapeIsAMistake() throws IOException {
         new OfficeSales(folder);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

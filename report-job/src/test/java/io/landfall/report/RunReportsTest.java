@@ -98,7 +98,7 @@ class RunReportsTest {
         assertThat(DocumentTexts.docx(report))
                 .containsSubsequence(
                         "Date: 2026-02-03",
-                        "Time: -0.50 – 0.75\u00a0s",
+                        "Time: −0.50 – 0.75\u00a0s",
                         "Duration: 1.25\u00a0s",
                         "Verdict: fail",
                         "too much strain",

@@ -1,5 +1,6 @@
 package io.landfall.report.chart;
 
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.report.document.CategoryChart;
 import io.landfall.report.document.CategoryChart.Shape;
 import io.landfall.report.document.Chart;
@@ -294,7 +295,7 @@ final class ChartRenderer {
     }
 
     /** As tables write it: all digits of a measured value, and at least four of a computed one. */
-    private String extreme(double value, TimeChart chart) {
+    String extreme(double value, TimeChart chart) {
         if (Double.isInfinite(value)) {
             return "";
         }
@@ -304,8 +305,9 @@ final class ChartRenderer {
         number.setRoundingMode(RoundingMode.HALF_UP);
         number.setMaximumFractionDigits(
                 exact.scale() <= MAX_DECIMALS ? MAX_DECIMALS : Math.max(3, exact.scale() - exact.precision() + 4));
-        if (chart.digits().isPresent()) {
-            int digits = chart.digits().getAsInt();
+        if (chart.digits().isPresent() || chart.isBesideFigures()) {
+            int digits = chart.digits()
+                    .orElse(new Value.Number(exact.stripTrailingZeros()).shown().scale());
             number.setMaximumFractionDigits(digits);
             number.setMinimumFractionDigits(digits);
             return number.format(exact.setScale(digits, RoundingMode.HALF_UP));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param limits lines across
  * @param marksExtremes whether the highest and lowest value of each line are marked
  * @param digits the decimals of these marks; empty: as many as a value needs
+ * @param isBesideFigures whether a value needs the digits of a figure, and not those of a query's table
  * @param right what is drawn on a second axis
  */
 public record TimeChart(
@@ -29,6 +30,7 @@ public record TimeChart(
         List<Limit> limits,
         boolean marksExtremes,
         OptionalInt digits,
+        boolean isBesideFigures,
         Optional<TimeChart> right)
         implements Chart {
 
@@ -43,13 +45,28 @@ public record TimeChart(
             List<Limit> limits,
             boolean marksExtremes,
             OptionalInt digits) {
-        this(title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, Optional.empty());
+        this(title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, false, Optional.empty());
     }
 
     /** The same with the lines and limits of another chart on a second axis. */
     public TimeChart with(TimeChart second) {
         return new TimeChart(
-                title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, Optional.of(second));
+                title,
+                xTitle,
+                yTitle,
+                clock,
+                traces,
+                bands,
+                limits,
+                marksExtremes,
+                digits,
+                isBesideFigures,
+                Optional.of(second));
+    }
+
+    /** The same with extremes that are written as figures are. */
+    public TimeChart besideFigures() {
+        return new TimeChart(title, xTitle, yTitle, clock, traces, bands, limits, marksExtremes, digits, true, right);
     }
 
     /** This chart, and that of its second axis. */

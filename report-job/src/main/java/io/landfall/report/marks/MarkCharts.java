@@ -107,15 +107,16 @@ final class MarkCharts {
         }
         boolean hasMarkings = chart.against().isEmpty() && runs.size() == 1;
         return new TimeChart(
-                title(channels),
-                chart.against().map(across -> label(across).whole()).orElseGet(this::timeTitle),
-                title(channels),
-                chart.against().isPresent() || points.zeros().isPresent() ? Clock.SECONDS : queries.clock(),
-                traces,
-                hasMarkings ? bands(traces) : List.of(),
-                hasMarkings ? limits(channels, isAlone) : List.of(),
-                true,
-                OptionalInt.empty());
+                        title(channels),
+                        chart.against().map(across -> label(across).whole()).orElseGet(this::timeTitle),
+                        title(channels),
+                        chart.against().isPresent() || points.zeros().isPresent() ? Clock.SECONDS : queries.clock(),
+                        traces,
+                        hasMarkings ? bands(traces) : List.of(),
+                        hasMarkings ? limits(channels, isAlone) : List.of(),
+                        true,
+                        OptionalInt.empty())
+                .besideFigures();
     }
 
     /** A common unit is named once. */

@@ -2,6 +2,7 @@ package io.landfall.report.marks;
 
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.LimitWords;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.ExpectedParameters;
@@ -331,9 +332,7 @@ final class MarkResults {
                 .ifPresent(worst -> shown.put(
                         MarkWord.LIMIT_MEASURED,
                         new Rounded(
-                                withItsDigits(
-                                        worst.setScale(limit.<Integer>getAs("worst_digits"), RoundingMode.HALF_UP)),
-                                worst)));
+                                withItsDigits(worst.setScale(digitsOf(worst, limit), RoundingMode.HALF_UP)), worst)));
         number(limit, "measured_share")
                 .ifPresent(share -> shown.put(
                         MarkWord.LIMIT_COVERAGE,
@@ -357,6 +356,20 @@ final class MarkResults {
                 limit.getAs("column_name"),
                 Objects.toString(limit.getAs("phase"), ""),
                 shown);
+    }
+
+    /** No more than the same value has as a figure, unless it would then read as on the other side of a bound. */
+    private static int digitsOf(BigDecimal worst, Row limit) {
+        LimitWords bounds = new LimitWords(
+                Optional.ofNullable(limit.<Double>getAs("at_least")),
+                Optional.ofNullable(limit.<Double>getAs("at_most")),
+                0,
+                Optional.empty(),
+                Optional.empty());
+        return Math.min(
+                limit.<Integer>getAs("worst_digits"),
+                bounds.digitsOf(
+                        worst.doubleValue(), new Value.Number(worst).shown().scale()));
     }
 
     private static Optional<BigDecimal> number(Row row, String column) {

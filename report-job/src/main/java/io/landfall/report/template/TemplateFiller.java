@@ -169,11 +169,18 @@ final class TemplateFiller {
             } else {
                 Formats.Shown shown = formats.of(
                         scope.table(place.query()), scope.row(place.query(), place.column()), place.column());
-                text.replace(place.start(), place.end(), shown.text());
-                if (before.strip().length() == place.end() - place.start()) {
+                boolean isAlone = before.strip().length() == place.end() - place.start();
+                boolean isInSentence = !isAlone || shown.text().contains(" ");
+                text.replace(place.start(), place.end(), isInSentence ? withMinusSigns(shown.text()) : shown.text());
+                if (isAlone) {
                     cells.put(paragraph, shown.cell());
                 }
             }
         }
+    }
+
+    /** A line may end after a hyphen, and the number on the next one would read as positive. */
+    private static String withMinusSigns(String text) {
+        return text.replaceAll("(?U)(?<![^\\s(])-(?=\\d++(?:[.,]\\d++)?+(?![.,]?[\\w-]))", "−");
     }
 }

@@ -383,7 +383,8 @@ public final class FigureTable {
                 return Value.of(number);
             }
             return all.has(name)
-                    ? new Value.Text(
+                    ? Parameters.text(
+                            name,
                             number.isEmpty() || value.text().endsWith(value.unit())
                                     ? value.text()
                                     : value.text() + " " + value.unit())

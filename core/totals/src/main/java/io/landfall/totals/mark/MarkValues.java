@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,11 +34,6 @@ public record MarkValues(
         Supplier<List<Judged>> limits) {
 
     private static final int MAX_NAMED = 10;
-
-    /** Names of parameters in which 2.10 is no quantity. */
-    private static final Pattern CODE = Pattern.compile(
-            "(?iu)№|(?<!\\p{L})(version|firmware|software|revision|serial|clause|верси|прошивк|ревизи|номер|пункт|методик"
-                    + "|(ver|rev|fw|no|id|code|date|код|гост|дата)(?!\\p{L}))");
 
     /**
      * A limit as one run was judged by it.
@@ -64,12 +58,8 @@ public record MarkValues(
     /** Empty if the mark has no value, or is of another kind. */
     public Optional<?> of(FormMark mark) {
         if (mark instanceof FormMark.Parameter parameter) {
-            boolean takesComma =
-                    language.equals("ru") && !CODE.matcher(parameter.name()).find();
             return listed(texts(parameter)
-                    .map(text -> takesComma && Parameters.number(text).isPresent()
-                            ? text.replaceFirst("(?<=\\d)\\.", ",")
-                            : written(text, language)));
+                    .map(text -> written(Parameters.text(parameter.name(), text).in(language), language)));
         }
         if (mark instanceof FormMark.OneLimit limit) {
             return limit.among(limits.get(), Judged::column, Judged::phase)
@@ -156,7 +146,7 @@ public record MarkValues(
         if (figure instanceof Value.Bool condition) {
             return Optional.of(written(Boolean.toString(condition.value()), language));
         }
-        return figure instanceof Value.Text text ? Optional.of(text.value()) : Optional.empty();
+        return figure instanceof Value.Text text ? Optional.of(text.in(language)) : Optional.empty();
     }
 
     /** Different texts as one; empty if there is none. */

@@ -37,8 +37,9 @@ public final class Labels {
 
     /** A title without its unit; the unit is empty if there is none. */
     public record Label(String title, String unit) {
+        /** A title such as {@code U/mV} has its unit already. */
         public String whole() {
-            return unit.isEmpty() ? title : title + ", " + unit;
+            return unit.isEmpty() || title.endsWith("/" + unit) ? title : title + ", " + unit;
         }
     }
 

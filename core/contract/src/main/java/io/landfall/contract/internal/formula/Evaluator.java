@@ -114,7 +114,8 @@ public final class Evaluator {
             case "&", "CONCAT" ->
                 missing(filled(values))
                         .orElseGet(() -> new Value.Text(
-                                values.stream().map(Evaluator::text).collect(Collectors.joining())));
+                                values.stream().map(Evaluator::text).collect(Collectors.joining()),
+                                values.stream().map(Evaluator::russianText).collect(Collectors.joining())));
             default ->
                 COMPARISONS.contains(call.text())
                         ? compare(call.text(), values.get(0), values.get(1))
@@ -186,6 +187,13 @@ public final class Evaluator {
             return time.text();
         }
         return value instanceof Value.Text text ? text.value() : "";
+    }
+
+    private static String russianText(Value value) {
+        if (value instanceof Value.Text || value instanceof Value.Time) {
+            return Value.inWords(value, "ru");
+        }
+        return text(value).replace('.', ',');
     }
 
     private static Value withNumbers(List<Value> values, Function<List<BigDecimal>, Value> result) {

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.formula;
 
+import io.landfall.contract.internal.formula.Value.Text;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,11 @@ public final class Parameters {
     /** A unit may follow. */
     private static final Pattern NUMBER = Pattern.compile(
             "([-+]?(?:\\d{1,3}(?:\\h\\d{3})+|\\d+)(?:[.,]\\d+)?(?:[eE][-+]?\\d{1,3})?)\\h*((?:[\\p{L}°%][\\p{L}°/²³·.]*(?:\\^?[23])?)?)");
+
+    /** Names of parameters in which 2.10 is no quantity. */
+    private static final Pattern CODE = Pattern.compile(
+            "(?iu)№|(?<!\\p{L})(version|firmware|software|revision|serial|clause|верси|прошивк|ревизи|номер|пункт|методик"
+                    + "|(ver|rev|fw|no|id|code|date|код|гост|дата)(?!\\p{L}))");
 
     private final Map<String, String> values;
     private final FormulaNames names;
@@ -128,6 +134,12 @@ public final class Parameters {
 
     public boolean has(String written) {
         return !names.find(written).isEmpty() || !nested.find(written).isEmpty();
+    }
+
+    /** A value as it is written. In Russian, a number gets a decimal comma, unless its name is that of a version or code. */
+    public static Text text(String name, String value) {
+        boolean isQuantity = !CODE.matcher(name).find() && number(value).isPresent();
+        return new Text(value, isQuantity ? value.replaceFirst("(?<=\\d)\\.", ",") : value);
     }
 
     private static Matcher matcher(String value) {

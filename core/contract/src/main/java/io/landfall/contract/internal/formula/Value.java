@@ -35,7 +35,7 @@ public sealed interface Value {
                     ? Notation.in(language).value(time.text())
                     : time.text().replace('.', language.equals("ru") ? ',' : '.');
         }
-        return value instanceof Text text ? text.value() : "–";
+        return value instanceof Text text ? text.in(language) : "–";
     }
 
     /** Empty for all other values. With a default method, initializing {@link #NONE} could deadlock. */
@@ -61,8 +61,21 @@ public sealed interface Value {
         }
     }
 
-    /** External text. */
-    record Text(String value) implements Value {
+    /**
+     * External text.
+     *
+     * @param value as formulas compare it
+     * @param inRussian as a Russian page or form shows it: the numbers that were joined into it have decimal commas
+     */
+    record Text(String value, String inRussian) implements Value {
+        public Text(String value) {
+            this(value, value);
+        }
+
+        public String in(String language) {
+            return language.equals("ru") ? inRussian : value;
+        }
+
         @Override
         public Optional<BigDecimal> number() {
             return Optional.empty();
