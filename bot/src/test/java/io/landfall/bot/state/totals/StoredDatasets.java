@@ -1,6 +1,5 @@
 package io.landfall.bot.state.totals;
 
-
 import io.landfall.bot.TestDatabase;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;

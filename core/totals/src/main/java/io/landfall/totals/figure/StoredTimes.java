@@ -42,7 +42,9 @@ final class StoredTimes {
             LocalDateTime time = LocalDateTime.from(parsed);
             ZoneOffset offset = Objects.requireNonNullElse(parsed.query(TemporalQueries.offset()), ZoneOffset.UTC);
             return new Value.Time(
-                    type.zone().isEmpty() ? time : LocalDateTime.ofInstant(time.toInstant(offset), ZoneId.of(type.zone())));
+                    type.zone().isEmpty()
+                            ? time
+                            : LocalDateTime.ofInstant(time.toInstant(offset), ZoneId.of(type.zone())));
         } catch (DateTimeParseException e) { // the column had another type when the file was stored
             return new Value.Text(returned);
         }
