@@ -199,8 +199,8 @@ class WholeWayIT {
         LedgerEntry entry = awaitEntry("climate-hourly", "normals-after.csv");
         awaitEvent("the delivery of its report", delivered(entry.file()));
         assertThat(chatMessages("").size() - messages)
-                .as("messages for the one new file: its own and its report's")
-                .isEqualTo(2);
+                .as("messages for the one new file: its own, and its report as Word file and PDF")
+                .isEqualTo(3);
         Set<String> ids = new HashSet<>();
         for (StageEvent event : EVENTS) {
             if (event.data() instanceof ReportDelivered) {
