@@ -122,7 +122,7 @@ final class Periods {
         return !one.first().isAfter(other.last()) && !other.first().isAfter(one.last());
     }
 
-    /** As in reports, a run whose rows have no dates goes by its own date, and a table by the day on which it was processed. */
+    /** As in reports, a file whose rows have no dates takes the date of its run, or, for a table, the day of processing. */
     static boolean isWithin(DatasetRows.File file, TotalRules rules, Days days) {
         return Recording.of(rules.contract()).isPresent()
                 ? days.hasRun(RunDate.of(file.parameters()))

@@ -137,7 +137,7 @@ public record ReportSource(
         }
     }
 
-    /** The entries that it covers. Without dates in its rows, a run goes by its own date, and another file by the day of processing. */
+    /** The entries that it covers. A file whose rows have no dates takes the date of its run, or, for a table, the day of processing. */
     public List<SourceFile> entries() {
         boolean hasTime = hasTime();
         return extent.among(files.all()).stream()
