@@ -56,6 +56,31 @@ class ScannedFiguresTest extends StoredDatasets {
     }
 
     @Test
+    void firstAndLastWithConditionsGoByTheTimeOfARunWhoseClockGoesBack() throws SQLException {
+        dataset(
+                "rig",
+                "t float8, mode text, a float8, slow float8",
+                "{property: landfall.report, value: {form: recording-summary, columns: {time: t, phase: mode}}}");
+        store(
+                "rig",
+                "",
+                "VALUES (10, 'load', 5, 70), (11, 'load', 6, NULL), (0, 'load', 7, NULL), (1, 'load', 9, NULL),"
+                        + " (NULL, 'load', 8, NULL)");
+
+        assertThat(lines(
+                        Days.ALL,
+                        "_file",
+                        "FIRST([a]; [a] > 0)",
+                        "LAST([a]; [a] > 0)",
+                        "FIRST([a]; \"load\")",
+                        "FIRST(SECONDS(); [a] > 5)",
+                        "FIRST([slow]; [a] = 6)",
+                        "FIRST([slow]; [a] = MAX([a]))",
+                        "FIRST([a])"))
+                .containsExactly("f1-g1|7|6|7|0|70|no-values|5");
+    }
+
+    @Test
     void aTableHasMediansAndAggregatesInConditionsButMixesNoUnits() throws SQLException {
         dataset(
                 "sales",

@@ -103,7 +103,7 @@ record AggregateParser(DatasetContract own, DatasetContract read, FigureParser f
                     section.get().name());
         }
         TotalRules rules = TotalRules.of(read);
-        if (!needsScan(call, kind, conditions)) {
+        if (!needsScan(call, kind, !conditions.isEmpty() || !named.isEmpty())) {
             return new Aggregate(
                     rules,
                     kind,
@@ -118,10 +118,10 @@ record AggregateParser(DatasetContract own, DatasetContract read, FigureParser f
                 call);
     }
 
-    /** At the first row of a run that meets a condition, a slow channel may need the rows before it. */
-    private boolean needsScan(Node call, Aggregate.Kind kind, List<Node> conditions) {
+    /** The first row of a run that meets a condition is found by its time, and a slow channel may need the rows before it. */
+    private boolean needsScan(Node call, Aggregate.Kind kind, boolean choosesRows) {
         return kind.needsScan()
-                || (kind.isEnd() && !conditions.isEmpty() && Recording.of(read).isPresent())
+                || (kind.isEnd() && choosesRows && Recording.of(read).isPresent())
                 || call.parts().stream().flatMap(FigureParser::leaves).anyMatch(leaf -> !isColumn(leaf));
     }
 

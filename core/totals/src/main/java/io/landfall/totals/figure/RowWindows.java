@@ -48,6 +48,29 @@ final class RowWindows {
         return add("max(%s) OVER (PARTITION BY _file, %s)".formatted(value, count));
     }
 
+    /** As in a column, a reading holds only for later times: the members of a zip may be channels, each with the whole time of the run. */
+    String lastReading(String term) {
+        if (!hasTime()) {
+            return held(term);
+        }
+        String value = add(term);
+        String readAt = held("CASE WHEN %s IS NOT NULL THEN %s END".formatted(value, seconds()));
+        return add("CASE WHEN %s IS NULL AND %s > %s THEN NULL ELSE %s END"
+                .formatted(value, readAt, seconds(), held(term)));
+    }
+
+    /** A row's place in the order of time. Rows without a time stand first if {@code areUntimedFirst}, or else last. */
+    String placeInTime(boolean areUntimedFirst) {
+        return hasTime()
+                ? add("row_number() OVER (PARTITION BY _file ORDER BY %s NULLS %s, _row)"
+                        .formatted(seconds(), areUntimedFirst ? "FIRST" : "LAST"))
+                : "_row";
+    }
+
+    private boolean hasTime() {
+        return Recording.timeOf(rows.rules().contract()).isPresent();
+    }
+
     /** The first row of its file whose time is more than a second before that of the row before; NULL if there is none. */
     String firstStepBack() {
         String isBack = add("CASE WHEN %s < -1 THEN _row END".formatted(step(seconds(), "_file")));

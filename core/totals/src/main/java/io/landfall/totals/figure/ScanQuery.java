@@ -75,10 +75,10 @@ final class ScanQuery {
         // A slow channel gives its last reading. Unless the row is that of another aggregate, readings of the chosen
         // rows go first.
         if (!holds || !scan.followsAggregate()) {
-            inputs.add(cells.terms(input, sql(aggregate.term(), UnaryOperator.identity())));
+            inputs.add(inOrder(cells.terms(input, sql(aggregate.term(), UnaryOperator.identity()))));
         }
         if (holds) {
-            inputs.add(cells.terms(input, held()));
+            inputs.add(inOrder(cells.terms(input, held())));
         }
         int count = inputs.size();
         rows.time()
@@ -99,10 +99,20 @@ final class ScanQuery {
                 }));
     }
 
+    /** As in a column, FIRST and LAST with a condition or a phase go by the time of a run, and not by its rows. */
+    private PartQuery.Input inOrder(PartQuery.Input input) {
+        boolean choosesRows = !scan.tests().isEmpty() || !aggregate.named().isEmpty();
+        if (!aggregate.kind().isEnd() || !isRecording() || !choosesRows) {
+            return input;
+        }
+        String place = run.placeInTime(aggregate.kind() == Aggregate.Kind.LAST);
+        return new PartQuery.Input(input.summary(), input.value(), place, input.counted(), "", "", input.ranged());
+    }
+
     /** The value from the last row in which all its channels have a reading, as in a column. */
     private String held() {
         String isReading = sql(aggregate.term().filled(), UnaryOperator.identity()) + " IS NOT NULL";
-        return sql(aggregate.term(), channel -> run.held("CASE WHEN %s THEN %s END".formatted(isReading, channel)));
+        return sql(aggregate.term(), channel -> run.lastReading("CASE WHEN %s THEN %s END".formatted(isReading, channel)));
     }
 
     private Map<Integer, Result> statistic(String function) {
