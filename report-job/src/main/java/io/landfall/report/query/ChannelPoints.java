@@ -11,7 +11,12 @@ import static org.apache.spark.sql.functions.lower;
 import static org.apache.spark.sql.functions.max_by;
 import static org.apache.spark.sql.functions.min;
 import static org.apache.spark.sql.functions.min_by;
-import static org.apache.spark.sql.functions.not;
+import static org.apache.spark.sql.functions.abs;
+import static org.apache.spark.sql.functions.avg;
+import static org.apache.spark.sql.functions.greatest;
+import static org.apache.spark.sql.functions.lag;
+import static org.apache.spark.sql.functions.sum;
+import static org.apache.spark.sql.functions.when;
 import static org.apache.spark.sql.functions.struct;
 import static org.apache.spark.sql.functions.timestamp_micros;
 import static org.apache.spark.sql.functions.unix_micros;
@@ -23,6 +28,13 @@ import io.landfall.report.document.TimeChart.Point;
 import io.landfall.report.query.source.ReportRows;
 import io.landfall.report.query.source.ReportSource;
 import io.landfall.totals.mark.ChartView;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Value;
+import io.landfall.report.ledger.SourceFile;
+import io.landfall.totals.figure.Figure;
+import io.landfall.totals.figure.FigureTable;
+import org.apache.spark.sql.expressions.WindowSpec;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,9 +66,9 @@ public final class ChannelPoints {
         this.queries = queries;
         this.view = view;
         if (view instanceof ChartView.Span span) {
-            this.zeros = Optional.of(events(span.conditions(), span.extreme()));
+            this.zeros = Optional.of(times(span.event()));
         } else if (view instanceof ChartView.Phase phase && source.sealed().size() > 1) {
-            this.zeros = Optional.of(events(List.of(phase), Optional.empty()));
+            this.zeros = Optional.of(times(phase.start()));
         } else {
             this.zeros = Optional.empty();
         }
@@ -92,42 +104,37 @@ public final class ChannelPoints {
         return ReportRows.reading(source, channel).cast("double");
     }
 
-    private Column holds(ChartView.Condition condition) {
-        if (condition instanceof ChartView.Comparison test) {
-            Column value = reading(test.column());
-            Column compared = switch (test.sign()) {
-                case "<" -> value.lt(test.bound());
-                case "<=" -> value.leq(test.bound());
-                case ">" -> value.gt(test.bound());
-                case ">=" -> value.geq(test.bound());
-                case "=" -> value.equalTo(test.bound());
-                default -> value.notEqual(test.bound());
-            };
-            return compared.and(not(value.isNaN())); // Spark orders NaN above all numbers
+    /** The time of each run's first row with some conditions. */
+    private Map<String, Long> times(List<Node> conditions) {
+        Figure event = Figure.firstRow(conditions, source.contract());
+        Map<String, String> ids = source.sealed().stream()
+                .collect(Collectors.toMap(file -> file.entry().file().key(), SourceFile::id));
+        List<String> byFile = List.of(FigureTable.FILE);
+        List<Row> found = new ArrayList<>();
+        for (FigureTable.Line line : queries.figures().read(List.of(event), byFile).by(byFile)) {
+            Value value = line.values().get(0);
+            if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
+                queries.addWarning(missing.why());
+            }
+            value.number().ifPresent(row -> found.add(RowFactory.create(ids.get(line.keys().get(0)), row.longValueExact())));
         }
-        return lower(col(condition.column()).cast("string")).equalTo(lower(lit(((ChartView.Phase) condition).name())));
-    }
-
-    private Map<String, Long> events(List<ChartView.Condition> conditions, Optional<ChartView.Extreme> extreme) {
-        Column rank = extreme.map(of -> reading(of.column()).multiply(of.isHighest() ? -1 : 1))
-                .orElse(lit(0.0));
-        Column holds =
-                conditions.stream().map(this::holds).reduce(rank.isNotNull().and(not(rank.isNaN())), Column::and);
-        return queries
-                .rows()
-                .currentWith("_event", struct(holds.as("holds"), rank.as("rank")))
-                .filter(col("_event.holds").and(micros().isNotNull()))
-                .groupBy(FILE)
-                .agg(min_by(micros(), struct(col("_event.rank"), micros())))
+        Dataset<Row> rows = queries.rows().current();
+        StructType columns = StructType.fromDDL(FILE + " STRING, _row BIGINT");
+        return rows
+                .join(broadcast(rows.sparkSession().createDataFrame(found, columns)), columns.fieldNames())
+                .filter(micros().isNotNull())
+                .select(col(FILE), micros())
                 .collectAsList()
                 .stream()
                 .collect(Collectors.toMap(row -> row.getString(0), row -> row.getLong(1)));
     }
 
-    /** The rows of the view, with a further column, and with the channels as {@code y0}, {@code y1} and so on. */
-    private Dataset<Row> readings(String order, List<String> channels) {
+    /** The rows of the view, with some of their columns, and with the channels as {@code y0}, {@code y1} and so on. */
+    private Dataset<Row> readings(List<String> channels, String... kept) {
         Column all = array(channels.stream().map(this::reading).toArray(Column[]::new));
-        Column isShown = view instanceof ChartView.Phase phase ? holds(phase) : lit(true);
+        Column isShown = view instanceof ChartView.Phase phase
+                ? lower(col(phase.column()).cast("string")).equalTo(lower(lit(phase.name())))
+                : lit(true);
         Dataset<Row> rows = queries.rows()
                 .currentWith("_drawn", struct(isShown.as("shown"), all.as("readings")))
                 .filter(col("_drawn.shown"));
@@ -144,7 +151,7 @@ public final class ChannelPoints {
         }
         Stream<Column> each = IntStream.range(0, channels.size())
                 .mapToObj(i -> col("_drawn.readings").getItem(i).as("y" + i));
-        return rows.select(Stream.concat(Stream.of(col(FILE), col(order)), each).toArray(Column[]::new));
+        return rows.select(Stream.concat(Stream.of(kept).map(name -> col(name)), each).toArray(Column[]::new));
     }
 
     /** The lines of each channel by their runs. All channels are read together. */
@@ -170,7 +177,7 @@ public final class ChannelPoints {
                 false,
                 false,
                 0);
-        return ChartPoints.of("", readings(ReportRows.TIME, channels), file, true).rows().stream()
+        return ChartPoints.of("", readings(channels, FILE, ReportRows.TIME), file, true).rows().stream()
                 .collect(Collectors.groupingBy(
                         row -> channels.get(lines.indexOf(row.getString(1))),
                         Collectors.groupingBy(
@@ -182,21 +189,22 @@ public final class ChannelPoints {
 
     /**
      * The lines of one channel against another, whose thousandths stand for milliseconds. Of each stretch of rows they have those
-     * with the extremes of either channel. These stay in their order, so that a loop is drawn as one.
+     * with the extremes of either channel. These stay in their order, so that a loop is drawn as one. A gap interrupts a line.
      */
     public Map<String, List<Point>> against(String channel, String across) {
-        Column point = struct("_row", "y0", "y1");
+        Column point = struct("_row", "y0", "y1", "piece");
         Column[] extremes = Stream.of(col("y0"), col("y1"))
                 .map(value -> struct(value, col("_row")))
                 .flatMap(order -> Stream.of(min_by(point, order), max_by(point, order)))
                 .toArray(Column[]::new);
         Column length = floor(count(lit(1)).over(Window.partitionBy(FILE)).divide(STRETCHES))
                 .plus(1);
-        return readings("_row", List.of(across, channel))
+        Dataset<Row> pairs = readings(List.of(across, channel), FILE, "_row", ReportRows.TIME)
                 .na()
-                .drop()
+                .drop(new String[] {"y0", "y1"});
+        return withPieces(pairs)
                 .withColumn("stretch", floor(col("_row").divide(length)))
-                .groupBy(FILE, "stretch")
+                .groupBy(FILE, "piece", "stretch")
                 .agg(array(extremes).as("points"))
                 .select(col(FILE), inline(col("points")))
                 .collectAsList()
@@ -206,7 +214,31 @@ public final class ChannelPoints {
                 .collect(Collectors.groupingBy(
                         row -> row.getString(0),
                         LinkedHashMap::new,
-                        Collectors.mapping(
-                                row -> new Point(row.getDouble(2) * 1e3, row.getDouble(3)), Collectors.toList())));
+                        Collectors.collectingAndThen(Collectors.toList(), ChannelPoints::line)));
+    }
+
+    /** Adds the number of gaps before each row. A step that a chart over time would not show is none. */
+    private static Dataset<Row> withPieces(Dataset<Row> rows) {
+        WindowSpec run = Window.partitionBy(FILE);
+        WindowSpec inOrder = run.orderBy("_row");
+        Column step = col("step");
+        Column longest = greatest(
+                avg(step).over(run).multiply(ChartPoints.GAP), sum(step).over(run).divide(STRETCHES));
+        return rows.withColumn("step", abs(micros().minus(lag(micros(), 1).over(inOrder))))
+                .withColumn("gap", when(step.gt(longest), 1))
+                .withColumn("piece", count("gap").over(inOrder));
+    }
+
+    private static List<Point> line(List<Row> rows) {
+        List<Point> points = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
+            double x = row.getDouble(2) * 1e3;
+            if (i > 0 && row.getLong(4) != rows.get(i - 1).getLong(4)) {
+                points.add(new Point(x, Double.NaN));
+            }
+            points.add(new Point(x, row.getDouble(3)));
+        }
+        return points;
     }
 }

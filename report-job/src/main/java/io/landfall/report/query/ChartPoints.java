@@ -39,7 +39,7 @@ final class ChartPoints {
     private static final int STRETCHES = 600;
 
     /** Times that are farther apart than this many usual distances are a gap. */
-    private static final double GAP = 10;
+    static final double GAP = 10;
 
     /** Of each line, a stretch has the lowest and the highest point, and the first and the last time. */
     private static final int LINE_COLUMNS = 4;

@@ -2,6 +2,8 @@ package io.landfall.totals.figure;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.FormulaText.Token;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.recording.Recording;
@@ -46,6 +48,27 @@ public record Figure(
      */
     public static Figure parse(String formula, DatasetContract own, List<DatasetContract> others) {
         return new FigureParser(own, others).parse(formula);
+    }
+
+    /**
+     * The {@code _row} at which {@code FIRST} with some conditions reads a run. It takes at least one.
+     *
+     * @throws FormulaException at the first mistake
+     */
+    public static Figure firstRow(List<Node> conditions, DatasetContract own) {
+        Token place = conditions.get(0).token();
+        Node[] parts = Stream.concat(Stream.of(Node.of(Kind.WORD, "SECONDS", place)), conditions.stream())
+                .toArray(Node[]::new);
+        Node root = Node.of(Kind.WORD, "FIRST", place, parts);
+        Aggregate first = new AggregateParser(own, own, new FigureParser(own, List.of())).call(root, Map.of());
+        Aggregate row =
+                new Aggregate(first.rules(), first.kind(), RowTerm.ROW, first.named(), first.conditions(), first.scan());
+        return new Figure("", root, Map.of(root, row), own, List.of(), List.of());
+    }
+
+    /** Whether a part of a formula can choose the rows of an aggregate. */
+    public static boolean isCondition(Node node) {
+        return AggregateParser.isCondition(node);
     }
 
     /** The formula of the total that the contract gives a column. */

@@ -34,6 +34,9 @@ record RowTerm(String pattern, Type type, boolean isExact) {
     static final String SECONDS_NAME = "_seconds";
     static final RowTerm SECONDS = new RowTerm("{" + SECONDS_NAME + "}", Type.NUMBER, false);
 
+    private static final String ROW_NAME = "_row";
+    static final RowTerm ROW = new RowTerm("{" + ROW_NAME + "}", Type.NUMBER, true);
+
     private static final String ARGUMENT = "_argument";
 
     /** Doubles are equal if they differ by this share of their sizes. A figure has 15 digits, and must equal the value it came from. */
@@ -187,7 +190,7 @@ record RowTerm(String pattern, Type type, boolean isExact) {
         return PART.matcher(pattern)
                 .results()
                 .flatMap(part -> Stream.ofNullable(part.group(2)))
-                .filter(name -> !name.equals(SECONDS_NAME) && !name.startsWith(ARGUMENT))
+                .filter(name -> !name.equals(SECONDS_NAME) && !name.equals(ROW_NAME) && !name.startsWith(ARGUMENT))
                 .distinct()
                 .toList();
     }

@@ -2,7 +2,6 @@ package io.landfall.totals.mark;
 
 import static io.landfall.totals.mark.MarkParser.require;
 
-import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
@@ -13,6 +12,7 @@ import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.totals.figure.Figure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,36 +102,34 @@ record ChartParser(MarkParser marks) {
             after = word == MarkWord.BEFORE ? after : seconds;
         }
         require(before + after > 0, Message.of("own-form.chart"));
-        Node event = Parser.parse(text.substring(end));
-        if (event.kind() != Kind.WORD || !Set.of("MAX", "MIN").contains(event.text())) {
-            return new ChartView.Span(before, after, conditions(event).toList(), Optional.empty());
+        List<Node> event = conditions(Parser.parse(text.substring(end)));
+        Figure row = Figure.firstRow(event, marks.contract());
+        for (String name : row.parameters()) {
+            require(marks.isParameter().test(name), Message.of("own-form.no-name").with("name", name));
         }
-        require(!event.parts().isEmpty() && event.part(0).kind() == Kind.NAME, Message.of("own-form.event"));
-        return new ChartView.Span(
-                before,
-                after,
-                event.parts().stream().skip(1).flatMap(this::conditions).toList(),
-                Optional.of(new ChartView.Extreme(
-                        marks.channel(event.part(0).token()), event.text().equals("MAX"))));
+        return new ChartView.Span(before, after, event, row.columns());
     }
 
-    private Stream<ChartView.Condition> conditions(Node node) {
-        if (node.kind() == Kind.TEXT) {
-            return Stream.of(phase(node.text().strip()));
+    /** The event {@code MAX([x]; "hold")} has the conditions {@code "hold"} and {@code [x] = MAX([x]; "hold")}. */
+    private static List<Node> conditions(Node event) {
+        if (event.kind() != Kind.WORD || !Set.of("MAX", "MIN").contains(event.text())) {
+            return joined(event).toList();
         }
-        if (node.kind() == Kind.WORD && node.text().equals("AND")) {
-            return node.parts().stream().flatMap(this::conditions);
+        require(!event.parts().isEmpty(), Message.of("own-form.event"));
+        List<Node> own = event.parts().stream().skip(1).flatMap(ChartParser::joined).toList();
+        Node extreme = new Node(
+                event.token(), Stream.concat(Stream.of(event.part(0)), own.stream()).toList());
+        return Stream.concat(own.stream(), Stream.of(Node.of(Kind.SIGN, "=", event.token(), event.part(0), extreme)))
+                .toList();
+    }
+
+    /** A figure takes a phase only as an argument of its own, and not within AND. */
+    private static Stream<Node> joined(Node node) {
+        if (node.kind() == Kind.WORD && node.text().equals("AND") && !node.parts().isEmpty()) {
+            return node.parts().stream().flatMap(ChartParser::joined);
         }
-        require(
-                node.kind() == Kind.SIGN
-                        && Evaluator.COMPARISONS.contains(node.text())
-                        && node.part(0).kind() == Kind.NAME
-                        && node.part(1).kind() == Kind.NUMBER,
-                Message.of("own-form.event"));
-        return Stream.of(new ChartView.Comparison(
-                marks.channel(node.part(0).token()),
-                node.text(),
-                Evaluator.literal(node.part(1)).doubleValue()));
+        require(Figure.isCondition(node), Message.of("own-form.event"));
+        return Stream.of(node);
     }
 
     private ChartView.Phase phase(String written) {
