@@ -105,12 +105,9 @@ class ShownMarksTest {
     @Test
     void anEventIsTheRowThatAFigureFindsAndAGapInterruptsALine() throws IOException {
         TestRuns runs = new TestRuns(folder);
-        runs.declare(
-                """
+        runs.declare("""
                 {name: t, logicalType: integer}, {name: mode, logicalType: string}, {name: x, logicalType: number},
-                {name: p, logicalType: number}""",
-                "columns: {time: t, phase: mode}",
-                "");
+                {name: p, logicalType: number}""", "columns: {time: t, phase: mode}", "");
         // In doubles, 3 * 0.1 is more than 0.3. The phase 'load' has the seconds 0 to 9, and 90 to 99.
         FileRef file = runs.seal("a.csv", Map.of(), """
                 SELECT t::BIGINT AS t, CASE WHEN t BETWEEN 10 AND 89 THEN 'rest' ELSE 'load' END AS mode,
@@ -129,7 +126,10 @@ class ShownMarksTest {
         List<String> lines = DocumentTexts.xlsx(TestRuns.workbook(report), "Chart data");
         assertThat(DocumentTexts.docx(report)).contains("At 4");
         assertThat(lines).anyMatch(line -> line.matches(".*\\(0 is 4 s\\).*\\(0 is 45 s\\).*"));
-        assertThat(lines).containsSequence("9|0.9", "90", "90|9.0").filteredOn(line -> line.matches("\\d+")).hasSize(1);
+        assertThat(lines)
+                .containsSequence("9|0.9", "90", "90|9.0")
+                .filteredOn(line -> line.matches("\\d+"))
+                .hasSize(1);
     }
 
     @Test

@@ -1,39 +1,38 @@
 package io.landfall.report.query;
 
+import static org.apache.spark.sql.functions.abs;
 import static org.apache.spark.sql.functions.array;
+import static org.apache.spark.sql.functions.avg;
 import static org.apache.spark.sql.functions.broadcast;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.floor;
+import static org.apache.spark.sql.functions.greatest;
 import static org.apache.spark.sql.functions.inline;
+import static org.apache.spark.sql.functions.lag;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.lower;
 import static org.apache.spark.sql.functions.max_by;
 import static org.apache.spark.sql.functions.min;
 import static org.apache.spark.sql.functions.min_by;
-import static org.apache.spark.sql.functions.abs;
-import static org.apache.spark.sql.functions.avg;
-import static org.apache.spark.sql.functions.greatest;
-import static org.apache.spark.sql.functions.lag;
-import static org.apache.spark.sql.functions.sum;
-import static org.apache.spark.sql.functions.when;
 import static org.apache.spark.sql.functions.struct;
+import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.timestamp_micros;
 import static org.apache.spark.sql.functions.unix_micros;
+import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
-import io.landfall.report.curated.CuratedRows;
-import io.landfall.report.document.TimeChart.Point;
-import io.landfall.report.query.source.ReportRows;
-import io.landfall.report.query.source.ReportSource;
-import io.landfall.totals.mark.ChartView;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.report.curated.CuratedRows;
+import io.landfall.report.document.TimeChart.Point;
 import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.query.source.ReportRows;
+import io.landfall.report.query.source.ReportSource;
 import io.landfall.totals.figure.Figure;
 import io.landfall.totals.figure.FigureTable;
-import org.apache.spark.sql.expressions.WindowSpec;
+import io.landfall.totals.mark.ChartView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,6 +47,7 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.expressions.Window;
+import org.apache.spark.sql.expressions.WindowSpec;
 import org.apache.spark.sql.types.StructType;
 
 /** Reads the points of the charts that show the same rows. Runs are named by the ids of their files. */
@@ -111,12 +111,15 @@ public final class ChannelPoints {
                 .collect(Collectors.toMap(file -> file.entry().file().key(), SourceFile::id));
         List<String> byFile = List.of(FigureTable.FILE);
         List<Row> found = new ArrayList<>();
-        for (FigureTable.Line line : queries.figures().read(List.of(event), byFile).by(byFile)) {
+        for (FigureTable.Line line :
+                queries.figures().read(List.of(event), byFile).by(byFile)) {
             Value value = line.values().get(0);
             if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
                 queries.addWarning(missing.why());
             }
-            value.number().ifPresent(row -> found.add(RowFactory.create(ids.get(line.keys().get(0)), row.longValueExact())));
+            value.number()
+                    .ifPresent(row ->
+                            found.add(RowFactory.create(ids.get(line.keys().get(0)), row.longValueExact())));
         }
         Dataset<Row> rows = queries.rows().current();
         StructType columns = StructType.fromDDL(FILE + " STRING, _row BIGINT");
@@ -151,7 +154,8 @@ public final class ChannelPoints {
         }
         Stream<Column> each = IntStream.range(0, channels.size())
                 .mapToObj(i -> col("_drawn.readings").getItem(i).as("y" + i));
-        return rows.select(Stream.concat(Stream.of(kept).map(name -> col(name)), each).toArray(Column[]::new));
+        return rows.select(
+                Stream.concat(Stream.of(kept).map(name -> col(name)), each).toArray(Column[]::new));
     }
 
     /** The lines of each channel by their runs. All channels are read together. */
@@ -223,7 +227,8 @@ public final class ChannelPoints {
         WindowSpec inOrder = run.orderBy("_row");
         Column step = col("step");
         Column longest = greatest(
-                avg(step).over(run).multiply(ChartPoints.GAP), sum(step).over(run).divide(STRETCHES));
+                avg(step).over(run).multiply(ChartPoints.GAP),
+                sum(step).over(run).divide(STRETCHES));
         return rows.withColumn("step", abs(micros().minus(lag(micros(), 1).over(inOrder))))
                 .withColumn("gap", when(step.gt(longest), 1))
                 .withColumn("piece", count("gap").over(inOrder));

@@ -61,8 +61,8 @@ public record Figure(
                 .toArray(Node[]::new);
         Node root = Node.of(Kind.WORD, "FIRST", place, parts);
         Aggregate first = new AggregateParser(own, own, new FigureParser(own, List.of())).call(root, Map.of());
-        Aggregate row =
-                new Aggregate(first.rules(), first.kind(), RowTerm.ROW, first.named(), first.conditions(), first.scan());
+        Aggregate row = new Aggregate(
+                first.rules(), first.kind(), RowTerm.ROW, first.named(), first.conditions(), first.scan());
         return new Figure("", root, Map.of(root, row), own, List.of(), List.of());
     }
 

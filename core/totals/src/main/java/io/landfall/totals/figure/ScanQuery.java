@@ -112,7 +112,8 @@ final class ScanQuery {
     /** The value from the last row in which all its channels have a reading, as in a column. */
     private String held() {
         String isReading = sql(aggregate.term().filled(), UnaryOperator.identity()) + " IS NOT NULL";
-        return sql(aggregate.term(), channel -> run.lastReading("CASE WHEN %s THEN %s END".formatted(isReading, channel)));
+        return sql(
+                aggregate.term(), channel -> run.lastReading("CASE WHEN %s THEN %s END".formatted(isReading, channel)));
     }
 
     private Map<Integer, Result> statistic(String function) {

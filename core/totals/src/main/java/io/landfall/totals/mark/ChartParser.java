@@ -105,7 +105,9 @@ record ChartParser(MarkParser marks) {
         List<Node> event = conditions(Parser.parse(text.substring(end)));
         Figure row = Figure.firstRow(event, marks.contract());
         for (String name : row.parameters()) {
-            require(marks.isParameter().test(name), Message.of("own-form.no-name").with("name", name));
+            require(
+                    marks.isParameter().test(name),
+                    Message.of("own-form.no-name").with("name", name));
         }
         return new ChartView.Span(before, after, event, row.columns());
     }
@@ -116,16 +118,20 @@ record ChartParser(MarkParser marks) {
             return joined(event).toList();
         }
         require(!event.parts().isEmpty(), Message.of("own-form.event"));
-        List<Node> own = event.parts().stream().skip(1).flatMap(ChartParser::joined).toList();
+        List<Node> own =
+                event.parts().stream().skip(1).flatMap(ChartParser::joined).toList();
         Node extreme = new Node(
-                event.token(), Stream.concat(Stream.of(event.part(0)), own.stream()).toList());
+                event.token(),
+                Stream.concat(Stream.of(event.part(0)), own.stream()).toList());
         return Stream.concat(own.stream(), Stream.of(Node.of(Kind.SIGN, "=", event.token(), event.part(0), extreme)))
                 .toList();
     }
 
     /** A figure takes a phase only as an argument of its own, and not within AND. */
     private static Stream<Node> joined(Node node) {
-        if (node.kind() == Kind.WORD && node.text().equals("AND") && !node.parts().isEmpty()) {
+        if (node.kind() == Kind.WORD
+                && node.text().equals("AND")
+                && !node.parts().isEmpty()) {
             return node.parts().stream().flatMap(ChartParser::joined);
         }
         require(Figure.isCondition(node), Message.of("own-form.event"));
