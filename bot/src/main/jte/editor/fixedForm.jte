@@ -49,13 +49,21 @@
     <p class="hint">${texts.get("overview.form.rules")}</p>
     <div class="fields">
       @for(String line : declared.named())
-        <label><bdi>${line}</bdi><select data-line="${line}">
+        <label><span><bdi>${line}</bdi>@if(declared.assumed().hasLine(line) && declared.ruleOf(line).equals("sum")) <b>${texts.get("overview.form.assumed.line")}</b>@endif</span><select data-line="${line}">
           @for(String rule : List.of("sum", "first", "last", "averaged", "unsummed"))
             <option value="${rule}" selected="${rule.equals(declared.ruleOf(line))}">${texts.get("overview.form." + rule)}</option>
           @endfor
         </select></label>
       @endfor
     </div>
+    @if(value.has("assumed"))
+      <div class="fields">
+        <label class="whole-row">${texts.get("overview.form.assumed")}<select data-member="assumed">
+          <option value="${value.path("assumed").toString()}">${texts.get("overview.form.assumed.open")}</option>
+          <option value="">${texts.get("overview.form.assumed.confirmed")}</option>
+        </select></label>
+      </div>
+    @endif
     !{var titles = form.columns().stream().collect(Collectors.toMap(Column::name, Column::title));}
     <p class="hint">${texts.get("overview.form.formulas.hint")}</p>
     <div class="fields">

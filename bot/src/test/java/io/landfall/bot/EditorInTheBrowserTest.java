@@ -208,6 +208,32 @@ final class EditorInTheBrowserTest {
         assertThat(editor.contract().overview().sums()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void assumedSumsStayUntilTheyAreConfirmed(boolean confirms) throws Exception {
+        ContractEditor editor = editor(HARVEST);
+        Edits.apply(Edit.parse("""
+                        [{"set": "sums", "to": ["tons"]},
+                         {"set": "fixed-form", "to": {"by": ["note"], "lines": ["Barns", "Sold"],
+                                                      "assumed": {"lines": ["Barns"], "columns": ["tons"]}}}]"""), editor);
+        putIntoForce(2, editor);
+        open("en", "/datasets/harvest/edit");
+        click("#fixed-form summary");
+        choose(confirms ? "[data-member=assumed]" : "[data-member=months]", confirms ? "" : "3");
+        click("#check");
+        Edits.apply(Edit.parse(tried().getOrDefault("changes", "")), editor);
+        browser.await("#save");
+
+        assertThat(editor.contract()
+                        .overview()
+                        .summaries()
+                        .form()
+                        .orElseThrow()
+                        .assumed()
+                        .hasLine("Barns"))
+                .isEqualTo(!confirms);
+    }
+
     private static void fillIn(String minimum) {
         click("[data-column=tons] summary");
         choose("[data-column=tons] [data-set=type]", "decimal(18,3)");

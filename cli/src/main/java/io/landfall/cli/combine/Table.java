@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * @param rejectedFile exists only if rows are rejected
  * @param otherFiles those of the folder's other tables
  * @param reasons of the rejected rows
- * @param balances the remarks on a form's opening and closing balances in the total of all months
+ * @param overPeriods the remarks on a form's total of all months
  */
 record Table(
         DatasetContract contract,
@@ -42,7 +42,7 @@ record Table(
         Set<String> otherFiles,
         LeftOut leftOut,
         List<JoinRejects.Reason> reasons,
-        List<Message> balances) {
+        List<Message> overPeriods) {
     JoinedStatement statement() {
         return leftOut.statement();
     }

@@ -16,7 +16,8 @@ import io.landfall.rows.export.JoinParts;
 import io.landfall.rows.export.JoinRejects;
 import io.landfall.rows.export.JoinedColumn;
 import io.landfall.rows.export.JoinedRows;
-import io.landfall.totals.remark.BalanceDates;
+import io.landfall.totals.remark.Remark;
+import io.landfall.totals.remark.TotalRemarks;
 import io.landfall.totals.table.Heading;
 import io.landfall.totals.table.RowWriter;
 import io.landfall.totals.table.RowsCsv;
@@ -93,11 +94,14 @@ final class WriteTable {
                 otherFiles,
                 new TableStatement(job.store(), contract, counting).join(history, rows, figures, remarks, otherFiles),
                 new JoinRejects(job.store(), contract, counting).reasons(),
-                BalanceDates.remarks(
-                        rules,
-                        counting.stream().map(CountingFile::version).toList(),
-                        Days.ALL,
-                        rules.measures().stream().map(Measure::column).toList()));
+                TotalRemarks.overPeriods(
+                                rules,
+                                counting.stream().map(CountingFile::version).toList(),
+                                Days.ALL,
+                                rules.measures().stream().map(Measure::column).toList())
+                        .stream()
+                        .map(Remark::text)
+                        .toList());
     }
 
     /** Nothing is added across units, the lines of a form, or the dates of snapshots. */

@@ -2,9 +2,12 @@ package io.landfall.cli.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.TryCommand;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -85,6 +88,33 @@ class CheckedFormsTest {
                         "All months|People|Women",
                         "Headcount at the start of the month, 20|65|44")
                 .anyMatch(line -> line.endsWith("whose first form is later: West (2026-02-01)."));
+    }
+
+    @Test
+    void namesAnAssumedSumOverSeveralMonthsUntilItIsConfirmed() throws IOException {
+        String form = """
+                Depot: East
+                Period: %s 2026
+
+                Indicator;Line code;Value
+                Beds;10;%d
+                Patients admitted;20;%d
+                Meals issued;30;%d
+                """;
+        file("a.csv", form.formatted("January", 40, 113, 2071));
+        combine(0, "in", "--out", "one.csv", "--yes", "--save-contract", "ward.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("added over periods");
+
+        file("b.csv", form.formatted("February", 42, 97, 1830));
+        combine(0, "in", "--out", "two.csv", "--contract", "ward.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("Some lines (Beds, 10) are added over periods in some columns (Value)");
+
+        ContractEditor editor = new ContractEditor(Files.readAllBytes(root.resolve("ward.odcs.yaml")));
+        ((ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY)).remove("assumed");
+        Files.write(root.resolve("ward.odcs.yaml"), editor.document());
+        combine(0, "in", "--out", "confirmed.csv", "--contract", "ward.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("added over periods");
     }
 
     private void sections(String depot, String month, int size, double wages, int people) throws IOException {

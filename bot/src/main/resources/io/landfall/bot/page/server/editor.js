@@ -115,11 +115,12 @@
 
   function fixedForm(card) {
     const by = all("input:checked", card).map((box) => box.value);
-    const { lines, months, formulas = "", headlineLine, headlineColumn } = members(card);
+    const { lines, months, formulas = "", headlineLine, headlineColumn, assumed } = members(card);
     const headline = headlineLine || headlineColumn ? { line: headlineLine || undefined, column: headlineColumn || undefined } : undefined;
     const having = (rule) => all("[data-line]", card).filter((choice) => choice.value === rule).map((choice) => choice.dataset.line);
     const rules = { first: having("first"), last: having("last"), averaged: having("averaged"), unsummed: having("unsummed") };
-    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), formulas: split(formulas, "\n"), headline, ...rules } : "";
+    const unconfirmed = assumed ? { assumed: JSON.parse(assumed) } : {};
+    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), formulas: split(formulas, "\n"), headline, ...rules, ...unconfirmed } : "";
   }
 
   // A column is summarised in one way.

@@ -97,7 +97,13 @@ final class OverviewParser {
                         list(at.appendProperty("averaged"), document::text),
                         document.at(at).path("months").asInt(1),
                         list(at.appendProperty("formulas"), document::text),
-                        headline(at.appendProperty("headline"))));
+                        headline(at.appendProperty("headline")),
+                        assumed(at.appendProperty("assumed"))));
+    }
+
+    private FixedForm.Assumed assumed(JsonPointer at) {
+        return new FixedForm.Assumed(
+                list(at.appendProperty("lines"), document::text), list(at.appendProperty("columns"), this::number));
     }
 
     private FixedForm.Headline headline(JsonPointer at) {

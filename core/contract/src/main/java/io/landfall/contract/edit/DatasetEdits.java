@@ -221,6 +221,9 @@ final class DatasetEdits {
         if (editor.property(root, FixedForm.PROPERTY).path("headline") instanceof ObjectNode headline) {
             keepIf(headline, "column", "integer|number");
         }
+        if (editor.property(root, FixedForm.PROPERTY).at("/assumed/columns") instanceof ArrayNode assumed) {
+            assumed.removeIf(name -> !isColumn(name, "integer|number"));
+        }
         if (editor.property(root, FixedForm.PROPERTY).path("formulas") instanceof ArrayNode formulas) {
             formulas.removeIf(formula -> hasLostColumn(formula.asText(), dropped));
         }

@@ -152,6 +152,10 @@ public final class FoundSections {
         if (TitleUnit.usual(List.of(above.values())).isEmpty()) {
             TitleUnit.onCover(form).ifPresent(unit -> titles.put("title.unit", unit.text()));
         }
+        List<String> numbers = first.numbering().stream()
+                .limit(1)
+                .flatMap(row -> first.fields().stream().map(row::text))
+                .toList();
         FoundTable table = new FoundTable(
                 format,
                 "",
@@ -164,7 +168,7 @@ public final class FoundSections {
                         : first.fields().stream().map(field -> field + 1).toList(),
                 first.sheet().name(),
                 titles,
-                Optional.of(new FormHead(form.title(first, title), naming)),
+                Optional.of(new FormHead(form.title(first, title), naming, numbers)),
                 List.of());
         List<Row> rows = new ArrayList<>();
         for (FormPart page : pages) {

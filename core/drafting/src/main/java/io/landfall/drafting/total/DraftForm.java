@@ -30,6 +30,7 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.check.FormCells;
 import io.landfall.reading.date.FormPeriods;
+import io.landfall.reading.form.Flows;
 import io.landfall.reading.form.FormHeadline;
 import io.landfall.reading.form.FormLines;
 import io.landfall.reading.form.FormSummaries;
@@ -144,11 +145,12 @@ public final class DraftForm {
         addPeriod();
         addTotals(figures, samples(forms, Over.COLUMNS, names(figures), lines));
         addToForm("formulas", formulas.all(editor.contract()));
-        addRulesOfTerms(lines, summaries);
+        List<Summary> ofLines = addRulesOfTerms(lines, summaries);
         List<Column> withTerms = withTerms(figures);
         if (!withTerms.equals(figures)) {
             addTotals(withTerms, samples(forms, Over.COLUMNS, names(withTerms), lines));
         }
+        addAssumed(lines, ofLines, withTerms);
         addHeadline(forms);
         return Optional.of(new String(editor.document(), StandardCharsets.UTF_8));
     }
@@ -364,6 +366,22 @@ public final class DraftForm {
         return some.stream().map(Column::name).toList();
     }
 
+    private static List<String> headers(List<Column> some) {
+        return some.stream().map(Column::source).toList();
+    }
+
+    /** The number that the form prints below each header, or an empty text. */
+    private List<String> numbers(List<Column> some) {
+        List<String> printed = tables.get(0).found().form().orElseThrow().numbers();
+        return some.stream()
+                .map(column -> fields(tables.get(0), List.of(column.name())).stream()
+                        .filter(field -> field >= 0 && field < printed.size())
+                        .map(printed::get)
+                        .findFirst()
+                        .orElse(""))
+                .toList();
+    }
+
     private void addToForm(String key, Object value) {
         if (new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
             form.set(key, Json.mapper().valueToTree(value));
@@ -371,8 +389,8 @@ public final class DraftForm {
         }
     }
 
-    /** The lines that add up to a headcount are headcounts. */
-    private void addRulesOfTerms(List<String> lines, List<Summary> guessed) {
+    /** The lines that add up to a headcount are headcounts. Returns the summaries of all lines. */
+    private List<Summary> addRulesOfTerms(List<String> lines, List<Summary> guessed) {
         List<Summary> summaries = new ArrayList<>(guessed);
         for (FormFormula sum : FormFormulas.of(editor.contract()).all()) {
             if (sum.over() == Over.LINES && sum.isSum()) {
@@ -388,6 +406,7 @@ public final class DraftForm {
                 addToForm(rule.name().toLowerCase(Locale.ROOT), having);
             }
         }
+        return summaries;
     }
 
     /** The terms of a sum that is an amount are amounts too, whatever their headers say. */
@@ -401,6 +420,21 @@ public final class DraftForm {
         return plain.columns().stream()
                 .filter(column -> amounts.contains(column.name()))
                 .toList();
+    }
+
+    /** A sum over periods is assumed where neither the line nor the column has evidence for it. */
+    private void addAssumed(List<String> lines, List<Summary> ofLines, List<Column> figures) {
+        TotalRules rules = TotalRules.of(editor.contract());
+        List<FormFormula> formulas = FormFormulas.of(editor.contract()).all();
+        List<Summary> ofColumns = figures.stream()
+                .map(column -> rules.measure(column.name()).summary())
+                .toList();
+        FixedForm.Assumed assumed = new FixedForm.Assumed(
+                Flows.assumedLines(lines, ofLines, formulas),
+                Flows.assumedColumns(names(figures), headers(figures), numbers(figures), ofColumns, formulas));
+        if (!assumed.lines().isEmpty() && !assumed.columns().isEmpty()) {
+            addToForm("assumed", assumed);
+        }
     }
 
     /** Without one, the first line with figures is the headline. */
@@ -443,8 +477,7 @@ public final class DraftForm {
     private void addTotals(List<Column> figures, List<Sample> samples) {
         DatasetContract contract = editor.contract();
         List<String> names = names(figures);
-        List<Summary> summaries =
-                FormSummaries.ofColumns(figures.stream().map(Column::source).toList(), samples);
+        List<Summary> summaries = FormSummaries.ofColumns(headers(figures), numbers(figures), samples);
         if (summaries.stream().allMatch(Summary.SUM::equals)
                 && (titles.stream().allMatch(DraftForm::isAsOfFirstDay)
                         || headings().anyMatch(text -> Vocabulary.occursIn(Meaning.RUNNING, text)))) {

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 final class AddedSections {
 
-    private static final List<String> NO_RULES = List.of("by", "lines", "formulas", "months", "headline");
+    private static final List<String> NO_RULES = List.of("by", "lines", "formulas", "months", "headline", "assumed");
 
     private final Attributes now;
     private final Attributes draft;
@@ -180,6 +180,7 @@ final class AddedSections {
                                         .map(JsonNode::asText)
                                         .filter(line -> !known.contains(line)))
                         .forEach(form.putArray(rule)::add));
+        addAssumed(form, known);
         Map<String, String> formulas = new LinkedHashMap<>();
         Stream.concat(
                         oldForm.formulas().stream().filter(this::hasAllLines),
@@ -187,6 +188,22 @@ final class AddedSections {
                 .forEach(formula -> formulas.putIfAbsent(target(formula), formula));
         formulas.values().forEach(form.putArray("formulas")::add);
         return form;
+    }
+
+    /** What a person has confirmed stays so. */
+    private void addAssumed(ObjectNode form, Set<String> known) {
+        List<String> lines = Stream.concat(
+                        oldForm.assumed().lines().stream().flatMap(line -> newForm.line(line).stream()),
+                        newForm.assumed().lines().stream().filter(line -> !known.contains(line)))
+                .toList();
+        List<String> columns = Stream.concat(
+                        oldForm.assumed().columns().stream(),
+                        newForm.assumed().columns().stream().map(this::name))
+                .distinct()
+                .toList();
+        if (!lines.isEmpty()) {
+            form.set("assumed", Json.mapper().valueToTree(new FixedForm.Assumed(lines, columns)));
+        }
     }
 
     /** A label may no longer name one line, since another section has it too. */

@@ -253,11 +253,12 @@ class FormSectionsTest {
     void aHeadcountAndItsPartAreNotAddedOverMonths() {
         assertThat(FormSummaries.ofColumns(
                         List.of("Численность учеников", "из них девочек", "Проведено уроков", "из них открытых"),
+                        List.of(),
                         List.of()))
                 .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM, Summary.SUM);
 
         List<String> counts = List.of("Всего сотрудников", "Number of beds", "Число работников, принятых за месяц");
-        assertThat(FormSummaries.ofColumns(counts, List.of()))
+        assertThat(FormSummaries.ofColumns(counts, List.of(), List.of()))
                 .isEqualTo(FormSummaries.ofLines(counts, List.of(), List.of()))
                 .containsExactly(Summary.LAST, Summary.LAST, Summary.SUM);
     }

@@ -112,6 +112,60 @@ class SchoolAndClinicFormsTest {
                 .containsExactly(LAST, LAST, LAST, SUM, SUM, LAST);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartOfANumberedColumnTakesItsRule(boolean hasSections) throws IOException {
+        WrittenBook book = (hasSections
+                        ? start().row("Раздел 2. Отряды")
+                        : new WrittenBook()
+                                .sheet("Форма")
+                                .row("Сведения о лагере")
+                                .row("за май 2025 г.")
+                                .row())
+                .row(
+                        "Показатель",
+                        "Код строки",
+                        "Число мест",
+                        "Выдано путевок",
+                        "Из гр. 3 - летних",
+                        "Из гр. 4 - льготных")
+                .row(1, 2, 3, 4, 5, 6)
+                .row("Младшие", "11", 40, 17, 31, 2)
+                .row("Средние", "12", 55, 29, 12, 8)
+                .row("Старшие", "13", 38, 11, 20, 5);
+
+        DatasetContract contract = draft(book);
+
+        TotalRules rules = TotalRules.of(contract);
+        assertThat(contract.columns().stream().filter(column -> column.source().startsWith("Из гр.")))
+                .map(column -> rules.measure(column.name()))
+                .allSatisfy(measure -> assertThat(rules.assumedSums(measure)).isEmpty())
+                .map(measure -> measure.summary())
+                .containsExactly(LAST, SUM);
+    }
+
+    @Test
+    void aSumIsAssumedUnlessAWordOrALinkShowsAFlow() throws IOException {
+        WrittenBook book = start().row("Раздел 2. Хозяйство")
+                .row("Показатель", "№ строки", "Значение")
+                .row("Котельные, ед.", "11", 4)
+                .row("из них газовые", "12", 3)
+                .row("Автокраны", "13", 2)
+                .row("Расходы", "14", new Formula("C17+C18", 950))
+                .row("на уголь", "15", 700)
+                .row("на дрова", "16", 250)
+                .row("Проведено ремонтов", "17", 9)
+                .row("из них срочных", "18", 5)
+                .row("Численность истопников", "19", 6)
+                .row("Из стр. 17 - ночных", "20", 1);
+
+        DatasetContract contract = draft(book);
+
+        TotalRules rules = TotalRules.of(contract);
+        assertThat(rules.assumedSums(rules.measure(contract.columns().get(3).name())))
+                .containsExactly("Котельные, ед., 11", "из них газовые, 12", "Автокраны, 13");
+    }
+
     @Test
     void theMovesOfABalanceAreAddedOverMonths() {
         Map<String, Summary> terms = Map.of("Остаток на начало", FIRST, "Приход", SUM);
@@ -122,9 +176,11 @@ class SchoolAndClinicFormsTest {
 
     @Test
     void placesAndPartsOfAnEarlierColumnAreCounts() {
-        assertThat(FormSummaries.ofColumns(List.of("Число мест", "Из гр. 3 - летних", "Коек среднегодовых"), List.of()))
+        assertThat(FormSummaries.ofColumns(
+                        List.of("Число мест", "Из гр. 3 - летних", "Коек среднегодовых"), List.of(), List.of()))
                 .containsExactly(LAST, LAST, AVERAGED);
-        assertThat(FormSummaries.ofColumns(List.of("Выдано путевок", "Число мест", "Из гр. 3 - летних"), List.of()))
+        assertThat(FormSummaries.ofColumns(
+                        List.of("Выдано путевок", "Число мест", "Из гр. 3 - летних"), List.of(), List.of()))
                 .containsExactly(SUM, LAST, SUM);
     }
 

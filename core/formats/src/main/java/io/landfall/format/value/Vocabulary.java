@@ -102,6 +102,7 @@ public final class Vocabulary {
         HELD,
         EXISTING,
         MOVED,
+        FLOW,
         INITIAL,
         OPENING,
         CLOSING,

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * must show that these are indicators.
  *
  * @param naming the fields that name a line: its label, its code and its unit
+ * @param numbers for each field what the row that numbers the columns says; empty without such a row
  */
-public record FormHead(Title title, List<Integer> naming) {
+public record FormHead(Title title, List<Integer> naming, List<String> numbers) {
     private static final int MIN_LINES = 3;
 
     /** With so many columns for periods it is a time series. */
@@ -61,9 +62,19 @@ public record FormHead(Title title, List<Integer> naming) {
                 .toList();
         boolean hasFigures = IntStream.range(0, shape.width())
                 .anyMatch(field -> shape.kinds().get(field) == CellKind.NUMBER && !naming.contains(field));
-        return Optional.of(new FormHead(new Title(frame.titles()), naming))
+        return Optional.of(new FormHead(new Title(frame.titles()), naming, numbers(frame)))
                 .filter(head -> hasFigures && 4 * different(lines, naming) >= 3L * lines.size())
                 .filter(head -> head.isEvident(frame, different(lines, units) > 1));
+    }
+
+    private static List<String> numbers(Frame frame) {
+        return Stream.concat(frame.units().stream(), frame.below().stream().limit(1))
+                .filter(PartRows::isNumbering)
+                .findFirst()
+                .map(row -> IntStream.range(0, frame.names().size())
+                        .mapToObj(row::text)
+                        .toList())
+                .orElse(List.of());
     }
 
     /** A running number shifts with each new line, so it counts only where labels repeat. */

@@ -54,30 +54,33 @@ public final class FormSummaries {
                         || isCount(header)
                         || isAveraged(header)
                         || Vocabulary.occursIn(Meaning.STANDING, header));
-        return withParts(lines, new FormSummaries(lines, samples).corrected(line -> ofLine(line, namesGroups)));
+        return withParts(
+                lines,
+                Wholes.ofLines(lines),
+                new FormSummaries(lines, samples).corrected(line -> ofLine(line, namesGroups)));
     }
 
-    /** A summary for each column of figures. */
-    public static List<Summary> ofColumns(List<String> headers, List<Sample> samples) {
-        return withParts(headers, new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn));
+    /** A summary for each column of figures. {@code numbers} are those that the form prints below the headers, if any. */
+    public static List<Summary> ofColumns(List<String> headers, List<String> numbers, List<Sample> samples) {
+        return withParts(
+                headers,
+                Wholes.ofColumns(headers, numbers),
+                new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn));
     }
 
-    /**
-     * A part of a headcount is a headcount. "Of which" is a part of the last whole. "Of column 3" may be a part of any before it, so these
-     * must agree.
-     */
-    private static List<Summary> withParts(List<String> names, List<Summary> own) {
+    /** A part of a headcount is a headcount. A part that does not say of what may be one of any before it, so these must agree. */
+    private static List<Summary> withParts(List<String> names, Map<Integer, Integer> wholes, List<Summary> own) {
         List<Summary> summaries = new ArrayList<>(own);
-        Set<Summary> wholes = EnumSet.noneOf(Summary.class);
-        Summary whole = Summary.SUM;
+        Set<Summary> earlier = EnumSet.noneOf(Summary.class);
         for (int at = 0; at < names.size(); at++) {
             String name = names.get(at);
-            if (!Vocabulary.starts(Meaning.PART, name)
-                    && !(Vocabulary.starts(Meaning.PART_OF_EARLIER, name) && wholes.size() == 1)) {
-                whole = own.get(at);
-                wholes.add(whole);
-            } else if (own.get(at) == Summary.SUM && !moves(name)) {
-                summaries.set(at, whole);
+            boolean follows = own.get(at) == Summary.SUM && !moves(name);
+            if (wholes.containsKey(at)) {
+                summaries.set(at, follows ? summaries.get(wholes.get(at)) : own.get(at));
+            } else if (Vocabulary.starts(Meaning.PART_OF_EARLIER, name) && earlier.size() == 1) {
+                summaries.set(at, follows ? earlier.iterator().next() : own.get(at));
+            } else {
+                earlier.add(own.get(at));
             }
         }
         return summaries;

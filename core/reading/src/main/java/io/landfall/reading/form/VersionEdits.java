@@ -3,6 +3,7 @@ package io.landfall.reading.form;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.InvalidEditException;
@@ -55,7 +56,7 @@ public final class VersionEdits {
             boolean isNew = indexOf(edits.form.path("lines"), added.line()) < 0;
             edits.place(added, changes.column());
             if (isNew) {
-                edits.addRule(added);
+                edits.addRule(added, changes.column());
             }
             edits.limit(edits.entry(added.line()), isNew, changes.month(), senders);
         }
@@ -109,7 +110,7 @@ public final class VersionEdits {
     }
 
     /** A part of a sum is summarised over time as the sum is. Otherwise its words decide. */
-    private void addRule(Added added) {
+    private void addRule(Added added, String column) {
         FixedForm old = TotalRules.of(before).form().orElseThrow();
         Optional<String> sum = FormFormulas.of(before).all().stream()
                 .filter(formula -> formula.isSum() && added.plus().contains(formula.target()))
@@ -122,6 +123,25 @@ public final class VersionEdits {
                 .filter(rule -> !List.of("by", "lines", "formulas").contains(rule.getKey())
                         && indexOf(rule.getValue(), sum.orElse(added.line())) >= 0)
                 .forEach(rule -> addOnce(form.withArrayProperty(rule.getKey()), added.line()));
+        List<String> line = List.of(added.line());
+        boolean isAssumed = sum.map(old.assumed()::hasLine)
+                .orElseGet(() -> !Flows.assumedLines(line, FormSummaries.ofLines(line, List.of(), List.of()), List.of())
+                        .isEmpty());
+        List<String> columns = sum.isPresent() ? old.assumed().columns() : plainSums(column);
+        if (isAssumed && !columns.isEmpty()) {
+            ObjectNode assumed = form.withObjectProperty("assumed");
+            addOnce(assumed.withArrayProperty("lines"), added.line());
+            columns.forEach(name -> addOnce(assumed.withArrayProperty("columns"), name));
+        }
+    }
+
+    /** The summed columns in the section of a column, unless their headers name a flow. */
+    private List<String> plainSums(String column) {
+        FormSections sections = before.get(ContractKeys.FORM_SECTIONS);
+        return before.overview().sums().stream()
+                .filter(sum -> sections.ofColumn(sum).equals(sections.ofColumn(column)))
+                .filter(sum -> !Flows.isNamed(before.titleOf(sum)))
+                .toList();
     }
 
     /** Another section may have a total of the same name, so the column says which formulas are meant. */

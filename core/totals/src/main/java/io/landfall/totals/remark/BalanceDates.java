@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Finds the senders of a fixed form whose opening or closing balances are of another day than those of the others. A total takes
  * each sender's first and last period, so a branch that joins in December is in the opening balance of the quarter.
  */
-public final class BalanceDates {
+final class BalanceDates {
     private final TotalRules rules;
     private final FixedForm form;
     private final Days days;
@@ -46,7 +46,7 @@ public final class BalanceDates {
     }
 
     /** The remarks on the total of some columns over some days: at most one on opening balances, and one on closing ones. */
-    public static List<Message> remarks(
+    static List<Message> remarks(
             TotalRules rules, Collection<Version> counting, Days days, Collection<String> columns) {
         return rules.form()
                 .filter(any -> !rules.isSnapshots() && !columns.isEmpty())

@@ -18,6 +18,8 @@ public record Remark(Kind kind, Message text) {
         STALE,
         /** A sender's opening or closing balance is of another day than the others. */
         BALANCES,
+        /** A figure is added over periods, and nothing shows that this is right. */
+        ASSUMED,
         CORRECTED
     }
 }

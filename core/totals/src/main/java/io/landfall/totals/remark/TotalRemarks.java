@@ -49,7 +49,7 @@ public record TotalRemarks(
                         absent(taken),
                         stale(taken))
                 .flatMap(Optional::stream);
-        return Stream.concat(ofFiles, balances(days, columns).stream()).toList();
+        return Stream.concat(ofFiles, overPeriods(days, columns).stream()).toList();
     }
 
     /** The same for the total of one sender. A file of an unknown sender is no one's. */
@@ -227,10 +227,19 @@ public record TotalRemarks(
                         Message.of("totals.stale").with("day", newest).with("senders", senders)));
     }
 
-    /** The remarks on opening and closing balances in some columns that are not of one day for all senders. */
-    public List<Remark> balances(Days days, Collection<String> columns) {
-        return BalanceDates.remarks(rules, files.counting(), days, columns).stream()
-                .map(text -> new Remark(Remark.Kind.BALANCES, text))
+    /** The remarks on how some columns of a form are totalled over several periods. */
+    public List<Remark> overPeriods(Days days, Collection<String> columns) {
+        return overPeriods(rules, files.counting(), days, columns);
+    }
+
+    /** The same for any counting versions. */
+    public static List<Remark> overPeriods(
+            TotalRules rules, Collection<Version> counting, Days days, Collection<String> columns) {
+        return Stream.concat(
+                        AssumedSums.remark(rules, counting, days, columns).stream()
+                                .map(text -> new Remark(Remark.Kind.ASSUMED, text)),
+                        BalanceDates.remarks(rules, counting, days, columns).stream()
+                                .map(text -> new Remark(Remark.Kind.BALANCES, text)))
                 .toList();
     }
 

@@ -58,7 +58,7 @@ public final class ReportRemarks {
                         remarks.on(days, List.of()).stream(),
                         remarks.otherContracts(source.comparedDays(), columns).stream(),
                         remarks.oldLookups(source.comparedDays(), columns).stream(),
-                        remarks.balances(days, columns).stream(),
+                        remarks.overPeriods(days, columns).stream(),
                         remarks.corrected(days).stream())
                 .flatMap(Function.identity())
                 .filter(remark -> remark.kind() != Remark.Kind.REJECTED)

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param months the length of the period of one form; 0 for less than a month
  * @param formulas the texts of its {@link FormFormula}s
  * @param headline the figure that stands for the whole form
+ * @param assumed the sums over periods that a draft had no evidence for, until a person confirms them
  */
 public record FixedForm(
         List<String> by,
@@ -37,7 +38,8 @@ public record FixedForm(
         List<String> averaged,
         int months,
         List<String> formulas,
-        @Harmless Headline headline) {
+        @Harmless Headline headline,
+        @Harmless Assumed assumed) {
     public static final String PROPERTY = "landfall.fixedForm";
 
     private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");
@@ -45,6 +47,20 @@ public record FixedForm(
     /** A cell of the form. An empty part is not chosen. */
     public record Headline(String line, String column) {
         public static final Headline NONE = new Headline("", "");
+    }
+
+    /** The cells where one of these lines meets one of these columns. */
+    public record Assumed(List<String> lines, List<String> columns) {
+        public static final Assumed NONE = new Assumed(List.of(), List.of());
+
+        public Assumed {
+            lines = List.copyOf(lines);
+            columns = List.copyOf(columns);
+        }
+
+        public boolean hasLine(String line) {
+            return has(lines, line);
+        }
     }
 
     public FixedForm {
@@ -57,7 +73,7 @@ public record FixedForm(
         formulas = List.copyOf(formulas);
     }
 
-    /** Without means and a headline. */
+    /** Without means, a headline and assumed sums. */
     public FixedForm(
             List<String> by,
             List<String> lines,
@@ -66,7 +82,7 @@ public record FixedForm(
             List<String> unsummed,
             int months,
             List<String> formulas) {
-        this(by, lines, first, last, unsummed, List.of(), months, formulas, Headline.NONE);
+        this(by, lines, first, last, unsummed, List.of(), months, formulas, Headline.NONE, Assumed.NONE);
     }
 
     /** Equal for the spellings of a line: without case, spaces, punctuation and leading zeros. */

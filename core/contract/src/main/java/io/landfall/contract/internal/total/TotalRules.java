@@ -279,6 +279,15 @@ public final class TotalRules {
                 : measure.summary();
     }
 
+    /** The lines of a form in which a number is added over time only because a draft assumed so. */
+    public List<String> assumedSums(Measure measure) {
+        return form().filter(form -> form.assumed().columns().contains(measure.column())).stream()
+                .flatMap(form -> form.assumed().lines().stream())
+                .filter(line -> overTime(measure, line) == Measure.Summary.SUM && !isSnapshots())
+                .filter(line -> contract.get(ContractKeys.FORM_SECTIONS).has(line, measure.column()))
+                .toList();
+    }
+
     private boolean followsLines(Measure measure) {
         return time().isPresent() && measure.summary() != Measure.Summary.AVERAGED;
     }

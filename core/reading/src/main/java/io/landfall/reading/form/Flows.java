@@ -1,0 +1,105 @@
+package io.landfall.reading.form;
+
+import io.landfall.contract.internal.summary.FormFormula;
+import io.landfall.contract.internal.summary.FormFormula.Over;
+import io.landfall.contract.internal.total.Measure.Summary;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the lines or columns of a form that are added over periods without evidence. The sum is what remains when no word names a
+ * stock, so "Beds" gets it too. Evidence is a word for a flow, or a link to a flow by "of which" or by a formula.
+ */
+public final class Flows {
+
+    /** «Отработано», «Проведено». Other endings are also those of nouns: «Автокраны». */
+    private static final Pattern DONE = Pattern.compile("(?isu)\\P{L}*\\p{L}{3,}[аеё]но(?!\\p{L}).*");
+
+    private final List<String> names;
+    private final List<Summary> summaries;
+    private final Set<String> proven = new HashSet<>();
+
+    private Flows(List<String> names, List<Summary> summaries) {
+        this.names = names;
+        this.summaries = summaries;
+    }
+
+    /** Takes a summary for each line. */
+    public static List<String> assumedLines(List<String> lines, List<Summary> summaries, List<FormFormula> formulas) {
+        Flows flows = new Flows(lines, summaries);
+        return flows.assumed(lines, Wholes.ofLines(lines), having(Over.LINES, formulas));
+    }
+
+    /** Takes a header and a summary for each column, and its number if the form has any. What a year to date adds up is a flow. */
+    public static List<String> assumedColumns(
+            List<String> columns,
+            List<String> headers,
+            List<String> numbers,
+            List<Summary> summaries,
+            List<FormFormula> formulas) {
+        Flows flows = new Flows(columns, summaries);
+        having(Over.PERIODS, formulas).forEach(year -> flows.prove(year.inputs().values()));
+        return flows.assumed(headers, Wholes.ofColumns(headers, numbers), having(Over.COLUMNS, formulas));
+    }
+
+    /** Whether the words of a line or a header say that it arises in a period. */
+    static boolean isNamed(String text) {
+        return DONE.matcher(text).matches()
+                || Stream.of(Meaning.FLOW, Meaning.INCOME, Meaning.EXPENSE)
+                        .anyMatch(meaning -> Vocabulary.occursIn(meaning, text));
+    }
+
+    private static List<FormFormula> having(Over over, List<FormFormula> formulas) {
+        return formulas.stream()
+                .filter(formula -> formula.over() == over && !formula.isRatio())
+                .toList();
+    }
+
+    private List<String> assumed(List<String> texts, Map<Integer, Integer> wholes, List<FormFormula> formulas) {
+        prove(IntStream.range(0, names.size())
+                .filter(at -> isNamed(texts.get(at)))
+                .mapToObj(names::get)
+                .toList());
+        int known = -1;
+        while (known < proven.size()) {
+            known = proven.size();
+            wholes.forEach((part, whole) -> {
+                if (proven.contains(names.get(whole))) {
+                    prove(List.of(names.get(part)));
+                }
+            });
+            formulas.forEach(this::follow);
+        }
+        return names.stream()
+                .filter(name -> has(name, Summary.SUM) && !proven.contains(name))
+                .toList();
+    }
+
+    /** The terms of a flow are flows, and so are the moves between two balances, and what is made of flows alone. */
+    private void follow(FormFormula formula) {
+        Collection<String> terms = formula.inputs().values();
+        boolean isAccount =
+                has(formula.target(), Summary.LAST) && terms.stream().anyMatch(term -> has(term, Summary.FIRST));
+        if (isAccount || (formula.isSum() && proven.contains(formula.target()))) {
+            prove(terms);
+        } else if (proven.containsAll(terms)) {
+            prove(List.of(formula.target()));
+        }
+    }
+
+    private void prove(Collection<String> some) {
+        some.stream().filter(name -> has(name, Summary.SUM)).forEach(proven::add);
+    }
+
+    private boolean has(String name, Summary summary) {
+        return names.contains(name) && summaries.get(names.indexOf(name)) == summary;
+    }
+}
