@@ -148,7 +148,13 @@ public final class ContractKeys {
                     """
                     {"type": "array", "maxItems": 200, "items": {"$ref": "#/$defs/FormVersion"}}""",
                     "The lines of a fixed form that [not all files have](reports/form-versions.md), or that have other names.")
-            .onChange(OnChange.KEEP_ROWS);
+            .onChange(OnChange.KEEP_ROWS)
+            .editedAs(Field.NONE, Message.of("section.versions"))
+            .withWords((contract, column) -> Phrases.first(
+                    contract.get(ContractKeys.FORM_VERSIONS).all().stream()
+                            .map(FormVersions.Line::line)
+                            .toList(),
+                    FormSections.MAX));
 
     public static final ContractKey<Map<String, Boolean>> FROM_SECTION = ContractKey.ofColumn(
                     "landfall.fromSection", ContractKeys::takesSection)

@@ -69,6 +69,8 @@ public enum Attribute {
     /** The whole list. */
     FORM_SECTIONS(ContractKeys.FORM_SECTIONS),
     /** The whole list. */
+    FORM_VERSIONS(ContractKeys.FORM_VERSIONS),
+    /** The whole list. */
     RULES(Message.of("formula.label.rules")),
     /** The whole list. */
     LIMITS(Message.of("formula.label.limits")),

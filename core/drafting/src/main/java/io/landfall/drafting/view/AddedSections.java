@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
@@ -14,17 +15,19 @@ import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.drafting.draft.ContractDraft;
 import io.landfall.drafting.draft.ViewedDraft;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
-import io.landfall.drafting.value.CleanNames;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.reading.date.FileDates;
+import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.header.ColumnNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +48,7 @@ final class AddedSections {
     private final Attributes draft;
     private final FixedForm oldForm;
     private final FixedForm newForm;
-
-    /** The name in the dataset of each column of the draft. */
-    private final Map<String, String> names = new HashMap<>();
-
+    private final DraftedColumns columns;
     private final List<Edit> edits = new ArrayList<>();
 
     private AddedSections(Attributes now, Attributes draft) {
@@ -56,17 +56,15 @@ final class AddedSections {
         this.draft = draft;
         this.oldForm = now.contract().overview().summaries().form().orElseThrow();
         this.newForm = draft.contract().overview().summaries().form().orElseThrow();
+        this.columns = new DraftedColumns(now, draft);
     }
 
     /**
-     * None if the contract has sections already.
+     * Those of {@link FurtherSections} if the contract has sections already.
      *
      * @throws InvalidEditException if the dataset is no form, or the file has only one table
      */
     static List<Edit> of(Attributes now, SourceFile file) throws IOException {
-        if (ContractKeys.FORM_SECTIONS.isSetIn(now.contract())) {
-            return List.of();
-        }
         try {
             Attributes draft = new Attributes(
                     ViewedDraft.of(file, List.of(), Optional.empty()).yaml().getBytes(StandardCharsets.UTF_8));
@@ -74,7 +72,9 @@ final class AddedSections {
                     || !ContractKeys.FORM_SECTIONS.isSetIn(draft.contract())) {
                 throw new InvalidEditException(Message.of("section.none-to-add"));
             }
-            return new AddedSections(now, draft).edits();
+            return ContractKeys.FORM_SECTIONS.isSetIn(now.contract())
+                    ? new FurtherSections(now, draft).edits(month(draft.contract(), file))
+                    : new AddedSections(now, draft).edits();
         } catch (UnreadableFileException e) {
             InvalidEditException refusal = new InvalidEditException(e.coded());
             refusal.initCause(e);
@@ -82,19 +82,20 @@ final class AddedSections {
         }
     }
 
+    /** The last month of the file's period. */
+    private static Optional<YearMonth> month(DatasetContract contract, SourceFile file) throws IOException {
+        Map<String, String> parameters = ContractDraft.assuming(
+                        contract, file, Map.of(), Decisions.Asker.ASSUME, found -> file.landed(contract, found))
+                .parameters();
+        return FileDates.stated(contract, file.name(), parameters).map(YearMonth::from);
+    }
+
     private List<Edit> edits() {
         keepColumns();
-        addColumns();
+        edits.addAll(columns.add(column -> ContractKeys.FROM_SECTION.isSetIn(draft.contract(), column.name())
+                || draft.contract().reading().hasField(column)));
         edits.add(Edit.of("", Attribute.FIXED_FORM, form()));
-        JsonNode sections = draft.of(Attribute.FORM_SECTIONS).to().deepCopy();
-        for (JsonNode section : sections) {
-            ObjectNode headers = Json.mapper().createObjectNode();
-            section.path("headers")
-                    .properties()
-                    .forEach(header -> headers.set(name(header.getKey()), header.getValue()));
-            ((ObjectNode) section).set("headers", headers);
-        }
-        edits.add(Edit.of("", Attribute.FORM_SECTIONS, sections));
+        edits.add(Edit.of("", Attribute.FORM_SECTIONS, columns.sections()));
         return edits;
     }
 
@@ -106,11 +107,11 @@ final class AddedSections {
                 Comparator.comparingInt(
                         section -> known.count(List.copyOf(section.headers().values()))));
         List<String> drafted = List.copyOf(read.headers().keySet());
-        int[] columns = known.matchWithPositions(List.copyOf(read.headers().values()), false);
-        for (int field = 0; field < columns.length; field++) {
-            if (columns[field] >= 0) {
-                Column column = now.contract().columns().get(columns[field]);
-                names.put(drafted.get(field), column.name());
+        int[] matched = known.matchWithPositions(List.copyOf(read.headers().values()), false);
+        for (int field = 0; field < matched.length; field++) {
+            if (matched[field] >= 0) {
+                Column column = now.contract().columns().get(matched[field]);
+                columns.keep(drafted.get(field), column.name());
                 if (column.required()) {
                     edits.add(Edit.of(column.name(), Attribute.REQUIRED, false));
                 }
@@ -121,49 +122,11 @@ final class AddedSections {
         }
     }
 
-    private void addColumns() {
-        CleanNames free = CleanNames.beside(now.contract().columns());
-        List<String> added = new ArrayList<>();
-        for (Column column : draft.contract().columns()) {
-            boolean isSection = ContractKeys.FROM_SECTION.isSetIn(draft.contract(), column.name());
-            if (!names.containsKey(column.name())
-                    && (isSection || draft.contract().reading().hasField(column))) {
-                String name = free.column(column.name(), 0);
-                names.put(column.name(), name);
-                added.add(column.name());
-                boolean isTaken = now.contract().columns().stream()
-                        .map(Column::source)
-                        .anyMatch(column.source()::equalsIgnoreCase);
-                edits.add(Edit.of(name, Attribute.HEADER, isTaken ? name : column.source()));
-                Stream.of(Attribute.TITLE, Attribute.TYPE, Attribute.UNIT, Attribute.FROM_SECTION)
-                        .map(attribute -> new Edit(
-                                name,
-                                attribute,
-                                draft.of(column.name(), attribute).to()))
-                        .filter(edit -> !edit.isUnset())
-                        .forEach(edits::add);
-            }
-        }
-        for (Attribute total : List.of(Attribute.SUMS, Attribute.FIRST, Attribute.LAST, Attribute.AVERAGED)) {
-            List<String> more = draft.of(total).texts().stream()
-                    .filter(added::contains)
-                    .map(this::name)
-                    .toList();
-            if (!more.isEmpty()) {
-                edits.add(now.adding("", total, more));
-            }
-        }
-    }
-
-    private String name(String drafted) {
-        return names.getOrDefault(drafted, drafted);
-    }
-
     private ObjectNode form() {
         JsonNode old = now.of(Attribute.FIXED_FORM).to();
         JsonNode drafted = draft.of(Attribute.FIXED_FORM).to();
         ObjectNode form = Json.mapper().createObjectNode();
-        newForm.by().stream().map(this::name).forEach(form.putArray("by")::add);
+        newForm.by().stream().map(columns::name).forEach(form.putArray("by")::add);
         newForm.lines().forEach(form.putArray("lines")::add);
         old.optional("headline").ifPresent(headline -> form.set("headline", headline));
         Set<String> known = oldForm.lines().stream()
@@ -184,7 +147,7 @@ final class AddedSections {
         Map<String, String> formulas = new LinkedHashMap<>();
         Stream.concat(
                         oldForm.formulas().stream().filter(this::hasAllLines),
-                        newForm.formulas().stream().map(formula -> FormulaText.renamed(formula, this::name)))
+                        newForm.formulas().stream().map(formula -> FormulaText.renamed(formula, columns::name)))
                 .forEach(formula -> formulas.putIfAbsent(target(formula), formula));
         formulas.values().forEach(form.putArray("formulas")::add);
         return form;
@@ -196,13 +159,13 @@ final class AddedSections {
                         oldForm.assumed().lines().stream().flatMap(line -> newForm.line(line).stream()),
                         newForm.assumed().lines().stream().filter(line -> !known.contains(line)))
                 .toList();
-        List<String> columns = Stream.concat(
+        List<String> names = Stream.concat(
                         oldForm.assumed().columns().stream(),
-                        newForm.assumed().columns().stream().map(this::name))
+                        newForm.assumed().columns().stream().map(columns::name))
                 .distinct()
                 .toList();
         if (!lines.isEmpty()) {
-            form.set("assumed", Json.mapper().valueToTree(new FixedForm.Assumed(lines, columns)));
+            form.set("assumed", Json.mapper().valueToTree(new FixedForm.Assumed(lines, names)));
         }
     }
 

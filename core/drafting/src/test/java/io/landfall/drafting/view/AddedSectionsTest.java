@@ -1,6 +1,8 @@
 package io.landfall.drafting.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.sheet.Pointing;
@@ -8,6 +10,7 @@ import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.drafting.draft.ContractDraft;
+import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.layout.Reading;
 import io.landfall.reading.layout.WrittenBook;
 import java.io.IOException;
@@ -15,13 +18,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AddedSectionsTest {
     private static WrittenBook staff() {
+        return staff("May");
+    }
+
+    private static WrittenBook staff(String month) {
         return new WrittenBook()
                 .sheet("1")
                 .row("Depot: East")
-                .row("Period: May 2025")
+                .row("Period: " + month + " 2025")
                 .row("Section 1. Work")
                 .row("Indicator", "Line code", "Total", "Nights")
                 .row("All staff", "01", new WrittenBook.Formula("C6+C7", 30), 12)
@@ -79,6 +89,102 @@ class AddedSectionsTest {
         assertThat(FormFormulas.of(added.contract()).all())
                 .map(formula -> Set.copyOf(formula.inputs().values()))
                 .containsExactly(Set.of("Drivers, 02", "Fitters, 03"), Set.of("Sick, 11", "Unpaid, 12"));
+    }
+
+    private static WrittenBook withFuel(WrittenBook book) {
+        return book.sheet("2")
+                .row("Section 2. Fuel")
+                .row("Kind", "Line code", "Total", "Lost")
+                .row("Petrol", "11", 417, 35)
+                .row("Gas", "12", 58, 19);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Hours, Cases", "Total, Lost"})
+    void aFormWithSectionsGetsAFurtherOneFromThePeriodOfTheFileOn(String first, String second) throws IOException {
+        byte[] may = withFuel(staff()).xlsx();
+        ContractDraft old = Reading.draft(Reading.file("east.xlsx", may));
+        byte[] june = withFuel(staff("June"))
+                .sheet("3")
+                .row("Section 3. Repairs")
+                .row("Kind", "Line code", first, second)
+                .row("All repairs", "01", new WrittenBook.Formula("C4+C5", 95), 13)
+                .row("Engines", "22", 72, 9)
+                .row("Doors", "23", 23, 4)
+                .xlsx();
+
+        Marked added = Marked.dataset(old.yaml(), june, Marked.at(Pointing.Kind.SECTIONS));
+        DatasetContract contract = added.contract();
+
+        assertThat(question(old.contract(), june)).contains("Sheet \"3\"", "Add the sections");
+        assertThat(Marked.dataset(old.yaml(), june)
+                        .view()
+                        .result()
+                        .orElseThrow()
+                        .notes())
+                .map(Message::code)
+                .contains("section.addable");
+        assertThat(added.next(june))
+                .hasSize(8)
+                .contains(
+                        "Gas|12|||58|19|East|2025-06-30|Section 2. Fuel||",
+                        "Engines|22|||||East|2025-06-30|Section 3. Repairs|72|9");
+        assertThat(failures(contract, june)).isEmpty();
+        assertThat(FormFormulas.of(contract).all())
+                .map(formula -> Set.copyOf(formula.inputs().values()))
+                .containsExactly(Set.of("Drivers, 02", "Fitters, 03"), Set.of("Engines, 22", "Doors, 23"));
+        assertThat(added.next(may)).hasSize(5);
+        assertThat(failures(contract, may)).isEmpty();
+        assertThat(question(contract, withFuel(staff("July")).xlsx())).contains("lacks", "Section 3. Repairs");
+        assertThat(Marked.dataset(added.yaml(), june, Marked.at(Pointing.Kind.SECTIONS))
+                        .view()
+                        .edits())
+                .isEmpty();
+    }
+
+    @Test
+    void figuresOutsideAllTablesAsk() throws IOException {
+        DatasetContract contract = Reading.draft(
+                        Reading.file("east.xlsx", withFuel(staff()).xlsx()))
+                .contract();
+        WrittenBook pairs = withFuel(staff()).sheet("3").row("Sites", 7).row("Boilers", 12);
+        WrittenBook wide = withFuel(staff()).sheet("3").row("Coal", "Wood").row(7, 12);
+        WrittenBook beside = withFuel(staff()).row("Oil", "13", 5, 1, "", "Sites", 7);
+        WrittenBook words =
+                withFuel(staff()).sheet("3").row("Fill in 2 sections.").row("ИНН", 7701234567L);
+
+        assertThat(question(contract, pairs.xlsx())).contains("in no section", "Sites", "Boilers");
+        assertThat(question(contract, wide.xlsx())).contains("in no section", "Coal", "Wood");
+        assertThat(question(contract, beside.xlsx())).contains("in no section", "Sites");
+        assertThat(Reading.of(contract, words.xlsx(), Map.of()).rows()).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tablesSideBySideAreRefused(boolean isNumbered) throws IOException {
+        DatasetContract contract = Reading.draft(
+                        Reading.file("east.xlsx", withFuel(staff()).xlsx()))
+                .contract();
+        WrittenBook book = staff().sheet("2")
+                .row("Section 2. Fuel")
+                .row("Kind", "Line code", "Total", "Lost", "Work", "Line code", "Hours");
+        byte[] both = (isNumbered ? book.row("A", "B", 1, 2, "A", "B", 1) : book)
+                .row("Petrol", "11", 417, 35, "Engines", "22", 72)
+                .row("Gas", "12", 58, 19, "Doors", "23", 23)
+                .xlsx();
+
+        assertThatThrownBy(() -> Reading.of(contract, both, Map.of())).hasMessageContaining("side by side");
+        assertThatThrownBy(() -> Reading.of(
+                        Reading.draft(Reading.file("east.xlsx", both)).contract(), both, Map.of()))
+                .hasMessageContaining("side by side");
+    }
+
+    private static String question(DatasetContract contract, byte[] file) {
+        return catchThrowableOfType(UnreadableFileException.class, () -> Reading.of(contract, file, Map.of()))
+                .question()
+                .orElseThrow()
+                .text()
+                .english();
     }
 
     private static List<String> failures(DatasetContract contract, byte[] file) throws IOException {

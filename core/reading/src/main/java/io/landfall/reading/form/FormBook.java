@@ -122,10 +122,14 @@ public record FormBook(
         }
     }
 
+    public boolean isWithoutTables(Sheet sheet) {
+        return parts.stream().noneMatch(part -> part.sheet().equals(sheet));
+    }
+
     /** The rows of the title sheets: those without a table that stand before the first one. */
     public List<List<Row>> covers() {
         return titles.entrySet().stream()
-                .takeWhile(each -> parts.stream().noneMatch(part -> part.sheet().equals(each.getKey())))
+                .takeWhile(each -> isWithoutTables(each.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
     }

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  *
  * @param month the last one of the period
  */
-record FormOrigin(Senders senders, Optional<String> sender, Optional<YearMonth> month) {
+public record FormOrigin(Senders senders, Optional<String> sender, Optional<YearMonth> month) {
     private static final YearMonth LATEST = YearMonth.of(2099, 12);
     private static final int FIRST_YEAR = 1990;
 
     /** From the values of a table's title. The period may also be in the file's path. */
-    static FormOrigin of(Map<String, String> titles, Terms terms) {
+    public static FormOrigin of(Map<String, String> titles, Terms terms) {
         DatasetContract contract = terms.contract();
         Optional<String> sender = TitleColumns.ofSender(contract)
                 .flatMap(column -> Optional.ofNullable(titles.get(column))

@@ -119,6 +119,21 @@ public record FormPart(
                 < coded.stream().map(row -> row.text(field)).distinct().count();
     }
 
+    /** Whether a further column of line codes has other codes. A wide table repeats its own. */
+    public boolean hasTablesSideBySide() {
+        // The numbers of the columns of two tables may be taken for the header.
+        List<Row> head = Stream.concat(above.stream().skip(Math.max(0, above.size() - 1)), header.stream())
+                .toList();
+        List<Integer> codes = fields().stream()
+                .filter(field ->
+                        head.stream().anyMatch(row -> !row.isBlank(field) && PartRows.namesLineCodes(row.text(field))))
+                .toList();
+        return codes.stream()
+                .filter(field -> field > codes.get(0) + 1)
+                .anyMatch(field -> body.stream()
+                        .anyMatch(row -> !row.isBlank(field) && !row.text(field).equals(row.text(codes.get(0)))));
+    }
+
     /** The widest distance between two columns, which is more than 1 where cells are merged across. */
     private int width() {
         List<Integer> fields = fields();

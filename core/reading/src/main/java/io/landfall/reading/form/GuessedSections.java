@@ -136,7 +136,7 @@ public final class GuessedSections {
     }
 
     /** Equal headers are different sections only under captions such as "Section 1" and "Section 2", or "(2000)" and "(2003)". */
-    private static boolean isNumberedAlike(FormPart part, FormPart other) {
+    public static boolean isNumberedAlike(FormPart part, FormPart other) {
         Optional<String> own = PartRows.tableNumber(part.caption());
         Optional<String> others = PartRows.tableNumber(other.caption());
         if (own.isPresent() && others.isPresent()) {

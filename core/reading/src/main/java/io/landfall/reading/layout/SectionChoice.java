@@ -9,9 +9,12 @@ import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.reading.form.FormPart;
+import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.ColumnNames;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Says which section of a contract a part of a workbook is, by its headers, its lines and its caption. */
-final class SectionChoice {
+public final class SectionChoice {
 
     /** Of the three signs, each from 0 to 1. Naming columns alone give less. */
     private static final double MIN_LIKENESS = 0.9;
@@ -35,13 +38,27 @@ final class SectionChoice {
     private final List<FormSection> sections;
     private final List<FormSection> taken = new ArrayList<>();
 
-    SectionChoice(DatasetContract contract) {
+    public SectionChoice(DatasetContract contract) {
         this.contract = contract;
         this.sections = contract.get(ContractKeys.FORM_SECTIONS).all();
     }
 
+    /** The parts that are sections. Of two equal tables under "Section 2" and "Section 3", only the likelier is the section. */
+    Map<FormPart, FormSection> of(List<FormPart> parts) {
+        Map<FormPart, FormSection> known = new LinkedHashMap<>();
+        parts.forEach(part -> of(part).ifPresent(section -> known.put(part, section)));
+        Map<FormSection, FormPart> likeliest = new HashMap<>();
+        known.forEach((part, section) -> likeliest.merge(
+                section, part, (best, next) -> likeness(next, section) > likeness(best, section) ? next : best));
+        known.entrySet()
+                .removeIf(each -> !each.getKey().hasSingleValues()
+                        && !GuessedSections.isNumberedAlike(
+                                each.getKey(), likeliest.getOrDefault(each.getValue(), each.getKey())));
+        return known;
+    }
+
     /** Of equally likely sections, the one that was chosen least often. */
-    Optional<FormSection> of(FormPart part) {
+    private Optional<FormSection> of(FormPart part) {
         Optional<FormSection> best = sections.stream()
                 .filter(section -> section.hasSingleValues() == part.hasSingleValues())
                 .filter(section -> !part.hasSingleValues()
@@ -55,12 +72,42 @@ final class SectionChoice {
         return best;
     }
 
+    /** For each section of a file's draft that the contract has, the contract's section. Each is taken once. */
+    public Map<FormSection, FormSection> ofDraft(List<FormSection> drafted) {
+        Map<FormSection, FormSection> same = new LinkedHashMap<>();
+        drafted.stream()
+                .flatMap(one -> sections.stream().map(section -> Map.entry(one, section)))
+                .filter(pair -> likeness(pair.getKey(), pair.getValue()) >= MIN_LIKENESS)
+                .sorted(Comparator.comparingDouble(pair -> -likeness(pair.getKey(), pair.getValue())))
+                .forEachOrdered(pair -> {
+                    if (!same.containsValue(pair.getValue())) {
+                        same.putIfAbsent(pair.getKey(), pair.getValue());
+                    }
+                });
+        return same;
+    }
+
+    /** A form has one section of single values. */
+    private double likeness(FormSection drafted, FormSection section) {
+        if (drafted.hasSingleValues() || section.hasSingleValues()) {
+            return drafted.hasSingleValues() == section.hasSingleValues() ? MIN_LIKENESS : 0;
+        }
+        return likeness(List.copyOf(drafted.headers().values()), drafted.lines(), drafted.name(), section);
+    }
+
     private double likeness(FormPart part, FormSection section) {
-        List<String> names = part.fields().stream().map(part.names()::get).toList();
+        return likeness(
+                part.fields().stream().map(part.names()::get).toList(),
+                part.lines(),
+                part.caption().isEmpty() ? part.sheet().name() : part.caption(),
+                section);
+    }
+
+    private double likeness(List<String> names, List<String> lines, String caption, FormSection section) {
         int known = new ColumnNames(local(section, List.of())).count(names);
         return (double) known / Math.max(names.size(), section.headers().size())
-                + share(keys(part.lines()), keys(section.lines()))
-                + share(words(part.caption().isEmpty() ? part.sheet().name() : part.caption()), words(section.name()));
+                + share(keys(lines), keys(section.lines()))
+                + share(words(caption), words(section.name()));
     }
 
     private static Set<String> keys(List<String> lines) {

@@ -16,8 +16,10 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.decision.Terms;
 import io.landfall.reading.form.FormBook;
+import io.landfall.reading.form.FormOrigin;
 import io.landfall.reading.form.FormPart;
 import io.landfall.reading.form.GuessedSections;
+import io.landfall.reading.form.StrayFigures;
 import io.landfall.reading.header.ColumnNames;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.question.LineQuestions;
@@ -26,6 +28,7 @@ import io.landfall.reading.row.Frame;
 import io.landfall.reading.title.Title;
 import io.landfall.reading.title.TitleColumns;
 import java.io.IOException;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,11 +73,12 @@ final class SectionFinder {
 
     List<Table> tables(int entry, Book book) throws IOException {
         FormBook form = FormBook.of(book);
-        Map<FormPart, FormSection> known = new LinkedHashMap<>();
-        form.parts().forEach(part -> choice.of(part).ifPresent(section -> known.put(part, section)));
+        Map<FormPart, FormSection> known = choice.of(form.parts());
         refuseTooLarge(form, known);
         refuseOtherFile(known);
+        refuseSideBySide(known.keySet());
         askAboutOthers(book, form, known);
+        askAboutStrays(form, known.keySet());
         // The sheets of one workbook may be the forms of several months or senders.
         Map<List<Object>, List<Found>> filled = new LinkedHashMap<>();
         for (Map.Entry<FormPart, FormSection> each : known.entrySet()) {
@@ -144,18 +148,54 @@ final class SectionFinder {
         FormBook.limitLines(known.keySet());
     }
 
+    /** The figures of the right table would be stored under the lines of the left one. */
+    private static void refuseSideBySide(Set<FormPart> parts) throws UnreadableFileException {
+        for (FormPart part : parts) {
+            if (part.hasTablesSideBySide()) {
+                throw new UnreadableFileException(
+                        "missing-columns",
+                        Message.of("section.side-by-side")
+                                .with("sheet", Decisions.shown(part.sheet().name()))
+                                .with("line", part.header().get(0).line()));
+            }
+        }
+    }
+
+    /** The numbers on a title page are codes and dates. */
+    private void askAboutStrays(FormBook form, Set<FormPart> known) throws UnreadableFileException {
+        List<StrayFigures> strays = new ArrayList<>();
+        known.forEach(part -> StrayFigures.beside(part).ifPresent(strays::add));
+        form.titles().forEach((sheet, rows) -> {
+            boolean isTitlePage = form.covers().contains(rows) && valuesIn(new Title(rows)) > 0;
+            if (!isTitlePage && form.isWithoutTables(sheet)) {
+                StrayFigures.onSheet(sheet.name(), rows).ifPresent(strays::add);
+            }
+        });
+        for (StrayFigures stray : strays) {
+            decisions.decideContent(
+                    TableQuestions.otherSection(stray.sheet(), stray.line(), stray.names(), false),
+                    Decisions.LEAVE_OUT);
+        }
+    }
+
     private void askAboutOthers(Book book, FormBook form, Map<FormPart, FormSection> known)
             throws UnreadableFileException {
         List<FormPart> unknown =
                 form.parts().stream().filter(part -> !known.containsKey(part)).toList();
+        List<FormPart> addable = GuessedSections.of(form).stream()
+                .map(GuessedSections.Section::first)
+                .toList();
         for (FormPart part : unknown) {
             List<String> names = part.hasSingleValues()
                     ? part.lines()
                     : part.fields().stream().map(part.names()::get).toList();
             decisions.decideContent(
                     TableQuestions.otherSection(
-                            part.sheet().name(), part.body().get(0).line(), names),
+                            part.sheet().name(), part.body().get(0).line(), names, addable.contains(part)),
                     Decisions.LEAVE_OUT);
+            if (addable.contains(part)) {
+                decisions.note(Message.of("section.addable"));
+            }
         }
         for (Sheet sheet : form.tooLong()) {
             decisions.decideContent(TableQuestions.longSheet(sheet.name()), Decisions.LEAVE_OUT);
@@ -181,10 +221,24 @@ final class SectionFinder {
         List<FormSection> missing =
                 new ArrayList<>(contract.get(ContractKeys.FORM_SECTIONS).all());
         form.forEach(found -> missing.remove(found.section()));
+        missing.removeIf(section -> isLater(section, form.get(0)));
         if (!missing.isEmpty()) {
             decisions.confirms(TableQuestions.missingSections(
                     missing.stream().map(FormSection::name).toList()));
         }
+    }
+
+    /** A section that was added from a later period on has no line of its own that is due. */
+    private boolean isLater(FormSection section, Found found) {
+        FormSections sections = contract.get(ContractKeys.FORM_SECTIONS);
+        Optional<YearMonth> month = FormOrigin.of(found.titles(), terms).month();
+        List<String> own = section.lines().stream()
+                .filter(line -> sections.ofLine(line).size() == 1)
+                .toList();
+        return !own.isEmpty()
+                && own.stream()
+                        .noneMatch(
+                                line -> contract.get(ContractKeys.FORM_VERSIONS).isDue(line, month));
     }
 
     /** A copy of a sheet looks like a further page of its section, and would double its figures. */

@@ -100,12 +100,13 @@ public final class TableQuestions {
     }
 
     /** About a table with figures that is no section of the form. An answer holds for tables with these names. */
-    public static Question otherSection(String sheet, long line, List<String> names) {
+    public static Question otherSection(String sheet, long line, List<String> names, boolean isAddable) {
         Message text = Message.of("section.unknown")
                 .with("sheet", Decisions.shown(sheet))
                 .with("line", line)
                 .with("names", Decisions.listed(names, MAX_NAMED));
-        return Entry.of(Kind.SHEET, "section", Decisions.scope(names), text)
+        Message whole = isAddable ? Message.of("section.further").with("question", text) : text;
+        return Entry.of(Kind.SHEET, "section", Decisions.scope(names), whole)
                 .choice(Decisions.LEAVE_OUT, Message.of("section.leave-out"))
                 .orRefuse();
     }

@@ -157,7 +157,7 @@ public record FixedForm(
     }
 
     /** The same for some lines, such as those of a section. */
-    static Map<String, String> byKey(List<String> all) {
+    public static Map<String, String> byKey(List<String> all) {
         Map<String, String> found = new HashMap<>();
         for (String line : all) {
             String leading = "";
