@@ -264,8 +264,9 @@ class SqlOverFilesTest {
     }
 
     @Test
-    void aChannelThatNeverMovesIsFrozenIfItMovedInAnEarlierRun() throws Exception {
-        assertThat(pumpRun("first.csv", t -> 800).notes()).contains("Verdict: pass");
+    void aChannelThatNeverMovesPassesOnlyIfItNeverMovedInEarlierRuns() throws Exception {
+        assertThat(pumpRun("first.csv", t -> 800).notes()).anyMatch(note -> note.startsWith("Verdict: not judged"));
+        assertThat(pumpRun("alike.csv", t -> 801).notes()).contains("Verdict: pass");
         assertThat(pumpRun("second.csv", t -> 800 + t * 3 % 7).notes()).contains("Verdict: pass");
 
         assertThat(pumpRun("third.csv", t -> 803).notes())

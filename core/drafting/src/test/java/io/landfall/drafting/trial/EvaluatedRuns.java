@@ -14,6 +14,7 @@ import io.landfall.rows.inspection.InspectContent;
 import io.landfall.rows.manifest.Corrections;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.manifest.SqlInputs;
+import io.landfall.rows.manifest.UsualStandstill;
 import io.landfall.rows.sql.ApplySql;
 import io.landfall.rows.sql.TypedFile;
 import io.landfall.rows.storage.FileResult;
@@ -32,12 +33,19 @@ import java.util.Optional;
 public final class EvaluatedRuns implements AutoCloseable {
     private final Hdfs files;
     private final ApplySql sql;
+    private final Map<String, UsualStandstill> earlier;
     private int count;
 
     /** The notes and the result tables of a file. */
     public record Run(List<Message> notes, Map<ResultTable, List<Map<String, Optional<Object>>>> results) {}
 
     public EvaluatedRuns(Path folder) throws IOException {
+        this(folder, Map.of());
+    }
+
+    /** Judges each run as if earlier runs had shown this of its channels. */
+    public EvaluatedRuns(Path folder, Map<String, UsualStandstill> earlier) throws IOException {
+        this.earlier = earlier;
         files = Hdfs.connect(Hdfs.scratchRoot(folder));
         sql = new ApplySql(files, files, 1L << 30, Duration.ofMinutes(10));
     }
@@ -81,7 +89,7 @@ public final class EvaluatedRuns implements AutoCloseable {
                 file.arrivedAt(),
                 List.of(landed),
                 List.of(),
-                Optional.of(SqlInputs.now(contract.sql().orElseThrow(), files)));
+                Optional.of(SqlInputs.now(contract.sql().orElseThrow(), files).withStandstills(earlier)));
         FileResult stored = SqlTrial.typed(contract, file, landed, Corrections.NONE, files, batch -> {});
         return new TypedFile(manifest, landed, contract, file.original(), stored);
     }

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.drafting.trial.EvaluatedRuns;
 import io.landfall.drafting.trial.EvaluatedRuns.Run;
 import io.landfall.reading.layout.Reading;
+import io.landfall.rows.manifest.UsualStandstill;
 import io.landfall.totals.verdict.ResultTable;
 import io.landfall.totals.verdict.RunVerdict;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs of a fan with missing data. A whole one has a row for each second from 0 to 100, and is "on" from 20 to 70. */
+/** Runs of a fan with missing data. A whole one has a row for each second from 0 to 100, and is "on" from 20 to 70. Earlier runs show that a and b may be constant. */
 class CoverageTest {
     private static final String COLUMNS = """
             {name: t, logicalType: number}, {name: rpm, logicalType: number},
@@ -46,7 +47,7 @@ class CoverageTest {
 
     @BeforeAll
     static void shareOneProcess(@TempDir Path folder) throws IOException {
-        runs = new EvaluatedRuns(folder);
+        runs = new EvaluatedRuns(folder, Map.of("a", UsualStandstill.STEADY, "b", UsualStandstill.STEADY));
     }
 
     @AfterAll
@@ -173,9 +174,11 @@ class CoverageTest {
 
     @Test
     void theFilesOfAZipDoNotFillEachOthersGapsButMayContinueEachOther() throws Exception {
-        assertThat(zipped(lines(0, 100, t -> t > 98 ? "1,60" : "1,1"), lines(0, 100, t -> t > 40 ? ",2" : "1,2")))
+        assertThat(zipped(
+                        lines(0, 100, t -> t > 98 ? "1,60" : t == 10 ? "0,1" : "1,1"),
+                        lines(0, 100, t -> t > 40 ? ",2" : "1,2")))
                 .containsExactly("not judged|1.0|0.0|0.4|60.0", "not judged|60.0|99.0|1.0|0.0");
-        assertThat(zipped(lines(0, 50, t -> t > 48 ? "1,60" : "1,1"), lines(51, 100, t -> "1,2")))
+        assertThat(zipped(lines(0, 50, t -> t > 48 ? "1,60" : t == 10 ? "0,1" : "1,1"), lines(51, 100, t -> "1,2")))
                 .containsExactly("pass|1.0|0.0|1.0|0.0", "pass|60.0|49.0|1.0|0.0");
     }
 
@@ -276,8 +279,9 @@ class CoverageTest {
 
     @Test
     void theFilesOfAZipShareTheTimeOfTheirRun() throws Exception {
-        IntFunction<String> until =
-                last -> IntStream.rangeClosed(0, last).mapToObj(t -> t + ",1\n").collect(Collectors.joining());
+        IntFunction<String> until = last -> IntStream.rangeClosed(0, last)
+                .mapToObj(t -> t + (t == 10 ? ",0\n" : ",1\n"))
+                .collect(Collectors.joining());
         byte[] whole = Reading.utf8("t,a\n" + until.apply(100));
         byte[] brief = Reading.utf8("t,b\n" + until.apply(40));
         String report = "report: {form: recording-summary, columns: {time: t}}";

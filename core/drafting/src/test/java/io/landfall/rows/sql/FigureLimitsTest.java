@@ -250,6 +250,25 @@ class FigureLimitsTest {
         assertThat(limits(sound, "verdict")).containsExactly("pass");
     }
 
+    /** The thrust is 10 in the first half of the burn and 90 in the second: zeroed by 50, the idle 80 is 30; zeroed by 90, it is -10. */
+    @Test
+    void doesNotJudgeAChannelThatIsZeroedOverAGap() throws Exception {
+        IntFunction<String> thrust = t -> "" + ((t < 200 ? 80 : t < 600 ? 10 : 90) + t % 3);
+        String whole = text(1000, t -> t + "," + (t < 200 ? 0 : 50) + "," + thrust.apply(t));
+        String holed =
+                text(1000, t -> t + "," + (t < 200 ? 0 : 50) + "," + (t >= 200 && t < 600 ? "" : thrust.apply(t)));
+        String zeroed = "[Thrust] - AVERAGE([Thrust]; \"burn\")";
+        String limit = "atMost: 20, phase: idle";
+
+        Run open = runs.of(withColumn(zeroed, limit), holed);
+
+        assertThat(limits(runs.of(withColumn(zeroed, limit), whole), "verdict")).containsExactly("fail");
+        assertThat(limits(open, "verdict")).containsExactly("not judged");
+        assertThat(verdict(open)).contains("Thrust in the phase 'burn'");
+        assertThat(limits(runs.of(withColumn(zeroed, limit + ", gap: 500"), holed), "verdict"))
+                .containsExactly("pass");
+    }
+
     @Test
     void doesNotJudgeAFigureWhosePhaseIsNotKnownThroughout() throws Exception {
         String limits = "{figure: Mean, atMost: 99}, {figure: 'MAX([Thrust])', atMost: 99}";

@@ -8,6 +8,7 @@ import io.landfall.reading.layout.Reading;
 import io.landfall.rows.manifest.UsualStandstill;
 import io.landfall.rows.sql.GeneratedChannel.Fault;
 import io.landfall.rows.sql.standstill.ChannelWatch;
+import io.landfall.rows.sql.standstill.Standstill;
 import io.landfall.totals.verdict.ResultTable;
 import io.landfall.totals.verdict.RunVerdict;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -141,7 +143,9 @@ class FrozenChannelsTest {
         UsualStandstill calm =
                 watch(t -> t < 100 ? t : 100.5, UsualStandstill.UNKNOWN).usual();
 
-        assertThat(watch(t -> 7, UsualStandstill.UNKNOWN).frozen()).isEmpty();
+        assertThat(watch(t -> 7, UsualStandstill.UNKNOWN).frozen()).hasSize(1);
+        assertThat(watch(t -> 7, watch(t -> 7, UsualStandstill.UNKNOWN).usual()).frozen())
+                .isEmpty();
         assertThat(watch(t -> 7, lively).frozen()).hasSize(1);
         assertThat(watch(t -> 0, lively).frozen()).hasSize(1);
         assertThat(watch(t -> 1, toggled).frozen()).isEmpty();
@@ -149,6 +153,63 @@ class FrozenChannelsTest {
         assertThat(watch(t -> 7, resting).frozen()).hasSize(1);
         assertThat(watch(t -> t > 100 ? 7 : noise(t), lively).frozen()).hasSize(1);
         assertThat(watch(t -> t > 100 ? 7 : noise(t), lively.plus(calm)).frozen())
+                .isEmpty();
+    }
+
+    @Test
+    void aChannelThatNeverChangesPassesOnlyTheLimitOfASwitch() throws Exception {
+        Run run = judge(t -> row(t, 21.5, 0), A, "column: sum, atMost: 99", "column: b, atMost: 0");
+
+        assertThat(verdicts(run)).containsExactly(OPEN, OPEN, PASS);
+        assertThat(note(run))
+                .contains("'a' stands still at 21.5 for 200 s from 0 s on")
+                .doesNotContain("'b'");
+        assertThat(verdicts(judge(t -> row(t, 0, 0), A, B + ", gap: 200"))).containsExactly(OPEN, PASS);
+        assertThat(note(judge(t -> row(t, noise(t), 0), A))).isEqualTo("Verdict: pass");
+    }
+
+    @Test
+    void aChanceRepeatOfASlowSensorHidesNoFrozenStretch() {
+        IntToDoubleFunction sound = t -> noise(t >= 240 && t < 270 ? 48 : t % 100 < 10 ? t / 100 * 20 : t / 5);
+
+        assertThat(frozenFrom(1_000, sound, UsualStandstill.UNKNOWN)).isEmpty();
+        assertThat(frozenFrom(1_000, t -> t >= 500 && t < 600 ? 21.5 : sound.applyAsDouble(t), UsualStandstill.UNKNOWN))
+                .containsExactly(500L);
+    }
+
+    @Test
+    void aChannelWithoutNoiseIsFrozenIfItCatchesUpByAJump() {
+        assertThat(frozenFrom(200, t -> t < 100 ? 100 : t * t, UsualStandstill.UNKNOWN))
+                .containsExactly(0L);
+        assertThat(frozenFrom(1_000, t -> t >= 300 && t < 600 ? 15 : Math.floor(t / 20.0), UsualStandstill.UNKNOWN))
+                .containsExactly(300L);
+        assertThat(frozenFrom(
+                        1_000, t -> Math.floor((t < 300 ? t : Math.max(300, t - 300)) / 20.0), UsualStandstill.UNKNOWN))
+                .as("a ramp with a pause")
+                .isEmpty();
+    }
+
+    @Test
+    void aSlowChannelThatStopsIsFrozenIfItNeverDidBefore() {
+        UsualStandstill rising =
+                watch(t -> Math.floor(t / 4.0), UsualStandstill.UNKNOWN).usual();
+        IntToDoubleFunction stopping = t -> Math.floor(Math.min(t, 60) / 4.0);
+
+        assertThat(frozenFrom(200, stopping, rising)).containsExactly(60L);
+        assertThat(frozenFrom(200, stopping, UsualStandstill.UNKNOWN)).isEmpty();
+    }
+
+    @Test
+    void aChannelThatLeavesItsRestValueGraduallyDoesNotDropOutToIt() {
+        IntToDoubleFunction climb = t -> t < 50 ? 0 : 3 * (t - 49) + t % 2;
+
+        assertThat(frozenFrom(200, t -> t >= 120 && t < 150 ? 0 : climb.applyAsDouble(t), UsualStandstill.UNKNOWN))
+                .containsExactly(120L);
+        assertThat(frozenFrom(200, t -> t >= 120 ? 0 : climb.applyAsDouble(t), UsualStandstill.UNKNOWN))
+                .as("the force on a specimen that breaks")
+                .isEmpty();
+        assertThat(frozenFrom(200, t -> t / 50 % 2 == 0 ? 0 : 900 + noise(t), UsualStandstill.UNKNOWN))
+                .as("a motor that is switched on and off")
                 .isEmpty();
     }
 
@@ -184,7 +245,9 @@ class FrozenChannelsTest {
         generate(1_000, 50);
     }
 
-    /** A good run has a limit on each kind of channel. A bad one has a limit on each lively kind with each fault. */
+    /**
+     * A good run has a limit on each kind of channel, except one that never changes and so needs an earlier run. A bad one has a limit on each lively kind with each fault.
+     */
     private static void generate(int firstSeed, int seeds) throws Exception {
         List<String> failed = new ArrayList<>();
         for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
@@ -192,6 +255,7 @@ class FrozenChannelsTest {
             int rows = 600 + random.nextInt(2_400);
             Run good = limited(Stream.of(GeneratedChannel.values())
                     .map(kind -> kind.readings(random, rows))
+                    .filter(readings -> DoubleStream.of(readings).distinct().count() > 1)
                     .toList());
             if (!note(good).equals("Verdict: pass")) {
                 failed.add("seed " + seed + ": " + note(good));
@@ -233,9 +297,19 @@ class FrozenChannelsTest {
     }
 
     private static ChannelWatch.Finding watch(IntToDoubleFunction readings, UsualStandstill earlier) {
+        return watch(200, readings, earlier);
+    }
+
+    private static List<Long> frozenFrom(int seconds, IntToDoubleFunction readings, UsualStandstill earlier) {
+        return watch(seconds, readings, earlier).frozen().stream()
+                .map(Standstill::fromRow)
+                .toList();
+    }
+
+    private static ChannelWatch.Finding watch(int seconds, IntToDoubleFunction readings, UsualStandstill earlier) {
         ChannelWatch watch = new ChannelWatch();
-        IntStream.rangeClosed(0, 200).forEach(t -> watch.add(t, readings.applyAsDouble(t)));
-        return watch.finish(200, earlier);
+        IntStream.rangeClosed(0, seconds).forEach(t -> watch.add(t, readings.applyAsDouble(t)));
+        return watch.finish(seconds, earlier);
     }
 
     /** From 20 to 26, and never the same twice in a row. */

@@ -10,10 +10,14 @@ import java.util.stream.Stream;
  *
  * @param seconds its longest ordinary standstill; empty for a switch, and for a channel that hardly changed
  * @param restValues at which it may stand for any time
+ * @param isKnown whether a run has readings of the channel. If so, and there are no seconds, it may be constant for a whole run
  */
-public record UsualStandstill(Optional<Double> seconds, List<Double> restValues) {
+public record UsualStandstill(Optional<Double> seconds, List<Double> restValues, boolean isKnown) {
     /** Of a channel that no earlier run has. */
-    public static final UsualStandstill UNKNOWN = new UsualStandstill(Optional.empty(), List.of());
+    public static final UsualStandstill UNKNOWN = new UsualStandstill(Optional.empty(), List.of(), false);
+
+    /** Of a switch or a set value. */
+    public static final UsualStandstill STEADY = new UsualStandstill(Optional.empty(), List.of(), true);
 
     public UsualStandstill {
         restValues = List.copyOf(restValues);
@@ -26,6 +30,7 @@ public record UsualStandstill(Optional<Double> seconds, List<Double> restValues)
                 Stream.concat(restValues.stream(), other.restValues.stream())
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                isKnown || other.isKnown);
     }
 }

@@ -58,13 +58,13 @@ final class FigureCoverage {
 
     /**
      * Why the channel of a limit may be wrong although its own phase was measured: its formulas have aggregates, which read other rows.
-     * A duration or a conditional sum needs all that its figure would. Others, such as the mean that zeroes a gauge, bear gaps, but no frozen readings.
+     * A duration or a conditional sum needs all that its figure would. Others, such as the mean that zeroes a gauge, bear single missing readings, but no gap.
      */
     Optional<Message> doubtOfAggregates(Limit limit) throws SQLException {
         for (ColumnAggregate aggregate : ColumnAggregate.in(limit.column(), request)) {
             for (Figure.Input input : aggregate.inputs()) {
                 Optional<Message> doubt =
-                        aggregate.addsChosenRows() ? of(input, limit.gap()).doubt() : frozen(input, limit.gap());
+                        aggregate.addsChosenRows() ? of(input, limit.gap()).doubt() : gap(input, limit.gap());
                 if (doubt.isPresent()) {
                     return doubt;
                 }
@@ -73,16 +73,8 @@ final class FigureCoverage {
         return Optional.empty();
     }
 
-    private Optional<Message> frozen(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
-        List<String> channels = input.column().stream()
-                .flatMap(column -> request.sql().evaluation().withInputs(column).stream())
-                .toList();
-        Optional<String> stretches = gaps.frozenStretches(channels);
-        return stretches.isEmpty()
-                ? Optional.empty()
-                : coverage(unbounded(input, allowedGap))
-                        .longest(stretches.get())
-                        .map(why -> about(input, why));
+    private Optional<Message> gap(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {
+        return coverage(unbounded(input, allowedGap)).longestUnmeasured().map(why -> about(input, why));
     }
 
     private LimitSql unbounded(Figure.Input input, Optional<BigDecimal> allowedGap) throws SQLException {

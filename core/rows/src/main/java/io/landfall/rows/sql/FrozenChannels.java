@@ -1,5 +1,6 @@
 package io.landfall.rows.sql;
 
+import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.manifest.UsualStandstill;
 import io.landfall.rows.sql.recording.SecondsSql;
@@ -96,8 +97,25 @@ final class FrozenChannels {
         for (int index = 0; index < channels.size(); index++) {
             String channel = channels.get(index);
             UsualStandstill earlier = request.standstills().getOrDefault(channel, UsualStandstill.UNKNOWN);
-            findings.put(channel, watches.get(index).finish(seconds, earlier));
+            ChannelWatch watch = watches.get(index);
+            boolean isSteady = watch.constant()
+                    .filter(value -> mayBeConstant(channel, value))
+                    .isPresent();
+            findings.put(channel, watch.finish(seconds, isSteady ? earlier.plus(UsualStandstill.STEADY) : earlier));
         }
+    }
+
+    /** Whether no limit reads a channel, or its limit is that of a switch: one that must stay at 0, or at 1. */
+    private boolean mayBeConstant(String channel, double value) {
+        Evaluation evaluation = request.sql().evaluation();
+        boolean isRead = evaluation.limited().stream()
+                .anyMatch(column -> evaluation.withInputs(column).contains(channel));
+        boolean isSwitch = (value == 0 || value == 1)
+                && evaluation.limits().stream()
+                        .filter(limit -> !limit.isOfFigure() && limit.column().equals(channel))
+                        .flatMap(limit -> (value == 0 ? limit.atMost() : limit.atLeast()).stream())
+                        .anyMatch(bound -> bound.doubleValue() == value);
+        return !isRead || isSwitch;
     }
 
     /** NaN where there is no reading. */
@@ -109,6 +127,7 @@ final class FrozenChannels {
     private void store() throws SQLException {
         List<String> stretches = new ArrayList<>();
         List<String> channels = new ArrayList<>();
+        findings.values().removeIf(finding -> !finding.usual().isKnown());
         findings.forEach((column, finding) -> {
             finding.frozen()
                     .forEach(frozen -> stretches.add("(%s, %s, %s, %s)"

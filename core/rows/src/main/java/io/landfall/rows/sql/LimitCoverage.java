@@ -199,8 +199,13 @@ final class LimitCoverage {
                 : Optional.empty();
     }
 
+    /** Names the longest time that the limit does not allow in which its channel or its phase is not known. */
+    Optional<Message> longestUnmeasured() throws SQLException {
+        return any(unmeasured) ? longest(unmeasured) : Optional.empty();
+    }
+
     /** Names the longest of some gaps in the phase that the limit does not allow. */
-    Optional<Message> longest(String some) throws SQLException {
+    private Optional<Message> longest(String some) throws SQLException {
         List<List<String>> found = engine.texts("SELECT _length, round(_since, 6) FROM "
                 + inPhase(RunGaps.tooLong(some, limit)) + " WHERE _length >= " + Terms.number(limit.seconds())
                 + " ORDER BY _length DESC, _since LIMIT 1");

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,13 +100,6 @@ final class RunGaps {
     String in(Collection<String> columns) throws SQLException {
         return Stream.concat(Stream.of(withoutReadings(columns)), frozenIn(columns).stream())
                 .collect(Collectors.joining(" UNION FROM ", "(FROM ", ")"));
-    }
-
-    /** A relation with only the frozen stretches among them; empty if there are none. */
-    Optional<String> frozenStretches(Collection<String> columns) {
-        return frozenIn(columns).stream()
-                .reduce((one, other) -> one + " UNION FROM " + other)
-                .map(all -> "(FROM " + all + ")");
     }
 
     private List<String> frozenIn(Collection<String> columns) {

@@ -17,7 +17,7 @@ public enum ResultTable {
             + " to_s DOUBLE, peak_s DOUBLE, peak DOUBLE"),
     CHANGED_VALUES("column_name STRING, row_number BIGINT, at_s DOUBLE, old_value DOUBLE, new_value DOUBLE"),
     WARNED_ROWS("row_number BIGINT, rule STRING, message STRING"),
-    /** A row for each recorded channel. The last three columns are about its longest frozen stretch. */
+    /** A row for each recorded channel that has readings. The last three columns are about its longest frozen stretch. */
     STANDSTILLS(
             "column_name STRING, usual_s DOUBLE, rest_value DOUBLE, frozen_s DOUBLE, from_s DOUBLE, to_s DOUBLE, value DOUBLE");
 

@@ -227,7 +227,8 @@ public final class LandUnit {
         boolean wholeFiles = !contract.fileRules().keys().isEmpty() && !Upgrade.isFinished(hdfs);
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
         Optional<SqlInputs> sql = RuleScreen.needsSql(contract)
-                ? Optional.of(EarlierRuns.addTo(SqlInputs.now(contract.sql().orElseThrow(), hdfs), contract, hdfs))
+                ? Optional.of(
+                        EarlierRuns.addTo(SqlInputs.now(contract.sql().orElseThrow(), hdfs), contract, files, hdfs))
                 : Optional.empty();
         return new Manifest(
                 claim.unit(),

@@ -16,14 +16,19 @@ import java.util.Set;
  * frozen if all of this holds:
  *
  * <ol>
- *   <li>The channel stops suddenly, which a switch, a set value and a quantised channel do not. If it hardly changes in the whole run,
- *       earlier runs must show that it usually does.
- *   <li>The value is not one at which the channel rests, as an altimeter does on the ground.
+ *   <li>The channel stops suddenly, which a switch, a set value and a quantised channel do not. If it creeps to a stop or hardly
+ *       changes at all, earlier runs must show that it usually keeps changing.
+ *   <li>The channel does not rest there, as an altimeter does on the ground.
  *   <li>It is much longer than the ordinary standstills of this run and of earlier ones.
  * </ol>
+ *
+ * <p>A channel that never changes shows nothing of this. It counts as frozen unless earlier runs show that it may be constant.
  */
 public final class ChannelWatch {
     static final int MUCH_LONGER = 5;
+
+    /** Enough amid the noise of a slower sensor, where the longest ordinary standstill is a chance and far above the others. */
+    static final int LONGER = 2;
 
     /** Fewer equal readings happen by chance. */
     private static final int MIN_READINGS = 15;
@@ -60,10 +65,17 @@ public final class ChannelWatch {
      * A long standstill.
      *
      * @param isFirst whether the run begins with it
-     * @param jumps whether the channel comes or goes by a jump
-     * @param crosses whether it is both above and below the value just before or after it
      */
-    private record Candidate(Standstill standstill, boolean isFirst, boolean isSudden, boolean jumps, boolean crosses) {
+    private record Candidate(
+            Standstill standstill, boolean isFirst, boolean isSudden, boolean isAmidNoise, Side before, Side after) {
+        boolean jumps() {
+            return before.jumps() || after.jumps();
+        }
+
+        boolean isGentle() {
+            return !jumps() && !before.crosses() && !after.crosses();
+        }
+
         long readings() {
             return standstill.readings();
         }
@@ -75,7 +87,7 @@ public final class ChannelWatch {
         /** A slow sensor's ordinary standstills meet any value, so the two must be of a similar length. */
         boolean returnsTo(Candidate start) {
             return !isFirst
-                    && !jumps
+                    && !jumps()
                     && value() == start.value()
                     && MUCH_LONGER * readings() > start.readings()
                     && isSudden
@@ -131,15 +143,16 @@ public final class ChannelWatch {
             longestOrdinary = Math.max(longestOrdinary, standstill.readings());
             return;
         }
-        Side before = new Side(standstill, next(number, -1, number));
-        Side after = new Side(standstill, next(number, 1, ended - 1 - number));
-        boolean isSudden = isSudden(before, after);
+        List<Standstill> earlier = next(number, -1, number);
+        List<Standstill> later = next(number, 1, ended - 1 - number);
+        Side before = new Side(standstill, earlier);
+        Side after = new Side(standstill, later);
+        boolean isAmidNoise = Side.hasSlowNoise(standstill, earlier) || Side.hasSlowNoise(standstill, later);
+        boolean isSudden = isAmidNoise || isSudden(before, after);
         // A sensor may freeze again before it has shown that it works.
         boolean repeats = !before.moves() && number - lastSudden <= Side.MAX_CHANGES;
         lastSudden = isSudden ? number : lastSudden;
-        boolean jumps = before.jumps() || after.jumps();
-        candidates.add(new Candidate(
-                standstill, number == 0, isSudden || repeats, jumps, before.crosses() || after.crosses()));
+        candidates.add(new Candidate(standstill, number == 0, isSudden || repeats, isAmidNoise, before, after));
         if (candidates.size() > MAX_JUDGED) {
             longestOrdinary = Math.max(longestOrdinary, candidates.remove().readings());
         }
@@ -147,8 +160,13 @@ public final class ChannelWatch {
 
     /** A frozen sensor that works again jumps to the true value. */
     private static boolean isSudden(Side before, Side after) {
+        if (after.keepsChanging()
+                && after.jumps()
+                && (before.keepsChanging() || (after.moves() && after.hasUnequalSteps()))) {
+            return true;
+        }
         if (before.moves()) {
-            return before.isNoisy() || before.isAtFullSpeed() || (after.moves() && after.jumps());
+            return before.isNoisy() || before.isAtFullSpeed();
         }
         return after.moves() && after.isNoisy();
     }
@@ -173,28 +191,75 @@ public final class ChannelWatch {
         }
         double interval = seconds / Math.max(1, readings);
         Set<Double> rests = restValues();
-        boolean hasStopped = ended <= Side.MIN_CHANGES && earlier.seconds().isPresent();
+        List<Candidate> unexplained = new ArrayList<>();
         List<Standstill> suspects = new ArrayList<>();
         for (Candidate candidate : candidates) {
-            if (rests.contains(candidate.value()) || earlier.restValues().contains(candidate.value())) {
-                rests.add(candidate.value());
-            } else if (candidate.isSudden() || hasStopped) {
+            if (!rests.contains(candidate.value()) && !earlier.restValues().contains(candidate.value())) {
+                unexplained.add(candidate);
+                continue;
+            }
+            rests.add(candidate.value());
+            if (isDropout(candidate)) {
                 suspects.add(candidate.standstill());
-            } else {
-                longestOrdinary = Math.max(longestOrdinary, candidate.readings());
             }
         }
-        // Where only earlier runs speak against a channel, they must do so more clearly.
-        double usual = Math.max(
-                (double) longestOrdinary, earlier.seconds().orElse(0.0) / interval * (hasStopped ? MUCH_LONGER : 1));
-        suspects.removeIf(suspect -> suspect.readings() <= MUCH_LONGER * usual);
+        suspects.addAll(
+                constant().isPresent() && !earlier.isKnown()
+                        ? unexplained.stream().map(Candidate::standstill).toList()
+                        : tooLong(unexplained, earlier.seconds().map(usual -> usual / interval)));
         suspects.sort(Comparator.comparingLong(Standstill::fromRow));
         boolean isSensor = ended > Side.MAX_CHANGES && most - least > 1.5 * resolution;
         return new Finding(
                 suspects,
                 new UsualStandstill(
                         Optional.of(longestOrdinary * interval).filter(any -> isSensor),
-                        rests.stream().sorted().limit(1).toList()));
+                        rests.stream().sorted().limit(1).toList(),
+                        readings > 0));
+    }
+
+    /** The only value of a channel that has readings and never changes. */
+    public Optional<Double> constant() {
+        boolean changes = resolution < Double.POSITIVE_INFINITY || (ended > 0 && (least != value || most != value));
+        return Optional.of(value).filter(any -> readings + length > 0 && !changes);
+    }
+
+    /** Whether the channel jumps to its rest value and back, although it gets there or away gradually elsewhere. */
+    private boolean isDropout(Candidate candidate) {
+        return candidate.isSudden()
+                && candidate.before().dropsOutUntil(candidate.after())
+                && candidates.stream()
+                        .filter(other -> other.value() == candidate.value() && other.isGentle())
+                        .anyMatch(
+                                other -> other.before().moves() || other.after().moves());
+    }
+
+    /**
+     * Those that are much longer than usual. The gradual ones among the others are ordinary from now on.
+     *
+     * @param earlier the readings of the longest ordinary standstill in earlier runs
+     */
+    private List<Standstill> tooLong(List<Candidate> unexplained, Optional<Double> earlier) {
+        List<Standstill> found = new ArrayList<>();
+        List<Candidate> gradual = unexplained.stream()
+                .filter(candidate -> !candidate.isSudden())
+                .sorted(Comparator.comparingLong(Candidate::readings))
+                .toList();
+        for (Candidate candidate : gradual) {
+            // Where only earlier runs speak against a channel, they must do so more clearly.
+            double usual = Math.max(MUCH_LONGER * earlier.orElse(Double.POSITIVE_INFINITY), (double) longestOrdinary);
+            boolean hasStopped = ended <= Side.MIN_CHANGES || candidate.before().creeps();
+            if (hasStopped && candidate.readings() > MUCH_LONGER * usual) {
+                found.add(candidate.standstill());
+            } else {
+                longestOrdinary = Math.max(longestOrdinary, candidate.readings());
+            }
+        }
+        double usual = Math.max(earlier.orElse(0.0), (double) longestOrdinary);
+        unexplained.stream()
+                .filter(Candidate::isSudden)
+                .filter(sudden -> sudden.readings() > (sudden.isAmidNoise() ? LONGER : MUCH_LONGER) * usual)
+                .forEach(sudden -> found.add(sudden.standstill()));
+        return found;
     }
 
     /**
@@ -212,10 +277,9 @@ public final class ChannelWatch {
             double level = candidate.value();
             boolean isRound = level == 0 || (level == FULL_PERCENT && level == most);
             boolean isFloor = hasTravelled && level == least;
-            boolean isGentle = !candidate.jumps() && !candidate.crosses();
             boolean isBack = start.filter(candidate::returnsTo).isPresent();
             if (isBack
-                    || (isRound && (candidate.isFirst() || isGentle))
+                    || (isRound && (candidate.isFirst() || candidate.isGentle()))
                     || ((isRound || isFloor) && Collections.frequency(values, level) > 1)) {
                 rests.add(level);
             }

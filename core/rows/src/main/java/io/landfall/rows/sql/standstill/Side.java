@@ -1,5 +1,6 @@
 package io.landfall.rows.sql.standstill;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -19,6 +20,9 @@ final class Side {
     private static final int MIN_DIFFERENT_STEPS = 6;
     private static final int JUMP_FACTOR = 3;
 
+    /** Noise does not repeat a value for so many of the sensor's own readings. */
+    private static final int IMPROBABLE_REPEATS = 12;
+
     private final double value;
 
     /** The nearest first. */
@@ -28,9 +32,13 @@ final class Side {
     private final double[] steps;
 
     Side(Standstill standstill, List<Standstill> nearestFirst) {
+        this(standstill, nearestFirst, ChannelWatch.MUCH_LONGER);
+    }
+
+    private Side(Standstill standstill, List<Standstill> nearestFirst, int shorter) {
         value = standstill.value();
         others = nearestFirst.stream()
-                .takeWhile(other -> ChannelWatch.MUCH_LONGER * other.readings() <= standstill.readings())
+                .takeWhile(other -> shorter * other.readings() <= standstill.readings())
                 .toList();
         steps = IntStream.range(1, others.size())
                 .mapToDouble(
@@ -40,11 +48,10 @@ final class Side {
 
     /** Whether it keeps changing: at almost each reading, or for long at the rate of a slower sensor. A set value does neither. */
     boolean moves() {
-        if (others.size() < MIN_CHANGES) {
+        if (!keepsChanging()) {
             return false;
         }
-        long[] lengths =
-                others.stream().mapToLong(Standstill::readings).sorted().toArray();
+        long[] lengths = lengths();
         long median = lengths[lengths.length / 2];
         long regular = Arrays.stream(lengths)
                 .filter(length -> 5 * Math.abs(length - median) <= median)
@@ -53,12 +60,43 @@ final class Side {
                 || (others.size() == MAX_CHANGES && (lengths[0] <= BRIEF_READINGS || 2 * regular > lengths.length));
     }
 
+    /** Whether it changes again and again, however slowly. */
+    boolean keepsChanging() {
+        return others.size() >= MIN_CHANGES;
+    }
+
+    /**
+     * Whether a slower sensor is noisy next to a standstill that is too long for a chance. Such a sensor has few readings of its own, so one
+     * that it repeats five times by chance is already long. It must not hide the standstill.
+     */
+    static boolean hasSlowNoise(Standstill standstill, List<Standstill> nearestFirst) {
+        Side wide = new Side(standstill, nearestFirst, ChannelWatch.LONGER);
+        if (wide.others.size() < MAX_CHANGES) {
+            return false;
+        }
+        long[] lengths = wide.lengths();
+        long interval = lengths[MAX_CHANGES / 2];
+        boolean hasRate = interval > 1 && interval == lengths[MAX_CHANGES / 8];
+        return hasRate && IMPROBABLE_REPEATS * interval <= standstill.readings() && wide.isNoisy();
+    }
+
+    private long[] lengths() {
+        return others.stream().mapToLong(Standstill::readings).sorted().toArray();
+    }
+
     /**
      * Whether it goes up and down across three levels; a quantised channel flickers between two. On a steep slope, only the steps show the
-     * noise. They need more levels, since each has the rounding of two readings.
+     * noise, and in a sharp bend only their differences. They need more levels, since each has the rounding of several readings.
      */
     boolean isNoisy() {
-        return swings(others.stream().mapToDouble(Standstill::value).toArray(), 2) || swings(steps, 5);
+        double[] values = others.stream().mapToDouble(Standstill::value).toArray();
+        double[] bends = IntStream.range(2, values.length)
+                .mapToDouble(i -> BigDecimal.valueOf(values[i])
+                        .add(BigDecimal.valueOf(values[i - 2]))
+                        .subtract(BigDecimal.valueOf(values[i - 1]).multiply(BigDecimal.valueOf(2)))
+                        .floatValue())
+                .toArray();
+        return swings(values, 2) || swings(steps, 5) || swings(bends, 9);
     }
 
     /** Whether values go up and down again and again, by so many of the levels that they have. */
@@ -85,11 +123,33 @@ final class Side {
 
     /** Whether it is at full speed next to the standstill. A channel that settles slows down, and the ramp of a set value has equal steps. */
     boolean isAtFullSpeed() {
-        long different =
-                DoubleStream.of(steps).limit(MAX_CHANGES / 2).distinct().count();
-        return different >= MIN_DIFFERENT_STEPS
+        return hasUnequalSteps()
                 && 2 * sizes().limit(MIN_CHANGES / 2).average().orElse(0)
                         >= sizes().average().orElse(0);
+    }
+
+    /** Whether it goes slowly in one direction next to the standstill, and does not slow down as a channel that settles does. */
+    boolean creeps() {
+        return keepsChanging()
+                && DoubleStream.of(steps)
+                                .limit(MIN_CHANGES)
+                                .map(Math::signum)
+                                .distinct()
+                                .count()
+                        == 1
+                && others.get(MIN_CHANGES - 1).readings() > 1
+                && others.get(0).readings() <= 2 * others.get(MIN_CHANGES - 1).readings();
+    }
+
+    boolean hasUnequalSteps() {
+        return DoubleStream.of(steps).limit(MAX_CHANGES / 2).distinct().count() >= MIN_DIFFERENT_STEPS;
+    }
+
+    /** Whether the channel jumps to the standstill from this side, and back in the same direction to the other one. */
+    boolean dropsOutUntil(Side other) {
+        return jumps()
+                && other.jumps()
+                && (others.get(0).value() > value) == (other.others.get(0).value() > value);
     }
 
     /** Whether the step between it and the standstill is much greater than its own steps. */
