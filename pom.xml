@@ -58,15 +58,15 @@
 
     <flink.version>2.3.0</flink.version>
     <flink.kafka.version>5.0.0-2.2</flink.kafka.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <!-- Flink's connector uses inner parts of the client, which differ from release to release. -->
     <flink.kafka.client.version>4.2.1</flink.kafka.client.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <metrics.version>4.2.37</metrics.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <metrics.version>4.2.40</metrics.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <parquet.version>1.17.1</parquet.version>
-    <zstd.version>1.5.7-29</zstd.version>
+    <parquet.version>1.18.2</parquet.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <snappy.version>1.1.10.13</snappy.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <avro.version>1.12.2</avro.version>
@@ -75,50 +75,50 @@
     <icu4j.version>78.3</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <tabulator.version>6.3.1</tabulator.version>
     <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <greenmail.version>2.1.8</greenmail.version>
+    <greenmail.version>2.1.19</greenmail.version>
     <telegrambots.version>10.2.0</telegrambots.version>
     <cloudevents.version>4.0.1</cloudevents.version>
-    <jackson.version>2.21.10</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <json-schema.version>1.5.9</json-schema.version>
     <re2j.version>1.9</re2j.version>
     <cassandra.version>5.0.9</cassandra.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
-    <httpclient.version>5.6.6</httpclient.version>
+    <httpclient.version>5.7</httpclient.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
-    <flyway.version>13.12.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
     <postgresql.version>42.7.15</postgresql.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <spring-security.version>6.5.7</spring-security.version>
+    <spring-security.version>6.5.11</spring-security.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-logging.version>1.3.5</commons-logging.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <sods.version>1.6.8</sods.version>
+    <sods.version>1.8.0</sods.version>
     <poi.version>5.5.1</poi.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <jmh.version>1.37</jmh.version>
-    <async-profiler.version>4.2</async-profiler.version>
+    <async-profiler.version>4.6</async-profiler.version>
     <jfreechart.version>1.5.6</jfreechart.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <log4j.version>2.25.4</log4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <log4j.version>2.26.1</log4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <postgres-binaries.version>18.7.0</postgres-binaries.version>
     <checker-qual.version>3.55.1</checker-qual.version>
     <xz.version>1.13</xz.version>
     <jazzer.version>0.27.0</jazzer.version>
-    <selenium.version>4.38.0</selenium.version>
-    <axe.version>4.11.0</axe.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.11.1</axe.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
