@@ -15,18 +15,16 @@ public final class CsvParser {
     /** Equal to no byte. */
     private static final int NO_BYTE = 256;
 
-    private static final long NOT_QUOTED = -1;
-
     private final int delimiter;
     private final int quote;
     private final int escape;
     private final int comment;
     private final int[] columnOfField;
 
-    /** Whether only delimiter, quote and line ends mean anything, so that text can be searched by {@link SignFinder}. */
+    /** Whether {@link FieldEnds} can search this dialect. */
     private final boolean byWords;
 
-    private final SignFinder finder;
+    private final FieldEnds ends;
     private long line;
     private boolean afterCr;
 
@@ -48,8 +46,8 @@ public final class CsvParser {
         this.escape = sign(dialect.escape());
         this.comment = sign(dialect.comment());
         this.columnOfField = columnOfField.clone();
-        this.byWords = escape == NO_BYTE && comment == NO_BYTE && delimiter < 0x80;
-        this.finder = new SignFinder((byte) delimiter, quote == NO_BYTE ? LF : (byte) quote);
+        this.byWords = FieldEnds.canSearch(dialect);
+        this.ends = new FieldEnds(dialect);
         this.line = firstLine;
     }
 
@@ -90,14 +88,23 @@ public final class CsvParser {
      * @return the byte after the last that was taken; a record that isn't whole yet is left
      */
     public int parse(FieldSink batch, int from, int to, boolean isEnd) {
-        return byWords ? parseWords(batch, from, to, isEnd) : parseBytes(batch, from, to, isEnd);
+        return parse(batch, from, to, isEnd, byWords);
     }
 
-    /** {@link #parse} of texts in any dialect, byte by byte. */
+    /** {@link #parse} byte by byte, as a reference for tests. */
     public int parseBytes(FieldSink batch, int from, int to, boolean isEnd) {
+        return parse(batch, from, to, isEnd, false);
+    }
+
+    private int parse(FieldSink batch, int from, int to, boolean isEnd, boolean fast) {
         byte[] data = batch.data();
+        ends.begin(data, to);
         int position = from;
         while (position < to && !batch.isFull()) {
+            position = fast ? regularRecords(batch, position, to) : position;
+            if (position == to || batch.isFull()) {
+                break;
+            }
             byte first = data[position];
             if (first == LF || first == CR) {
                 if (!(first == LF && afterCr)) {
@@ -161,10 +168,7 @@ public final class CsvParser {
             if (i >= to && !isEnd) {
                 return -1;
             }
-            if (field < columnOfField.length && columnOfField[field] >= 0) {
-                batch.field(columnOfField[field], start, length, escaped);
-            }
-            field++;
+            field(batch, field++, start, start + length, escaped);
             if (i >= to || data[i] != delimiter) {
                 break;
             }
@@ -184,78 +188,52 @@ public final class CsvParser {
         breaks = 0;
     }
 
-    /** {@link #parse}, 64 bytes at once: most of them mean nothing. */
-    @SuppressWarnings("CyclomaticComplexity") // one loop, so that all of its state stays in registers
-    private int parseWords(FieldSink batch, int from, int to, boolean isEnd) {
+    /** Takes records for as long as {@link FieldEnds} finds their line ends. Returns the start of the first other one. */
+    private int regularRecords(FieldSink batch, int from, int to) {
         byte[] data = batch.data();
         int recordStart = from;
         int fieldStart = from;
         int field = 0;
-        long quoted = NOT_QUOTED;
-        boolean malformed = false;
-        int next = from;
-        breaks = 0;
-        finder.begin(data, to);
-        while (next < to && !batch.isFull()) {
-            int base = next;
-            next += Math.min(SignFinder.WIDTH, to - base);
-            long signs = finder.signs(base);
-            while (signs != 0) {
-                int at = base + Long.numberOfTrailingZeros(signs);
-                signs &= signs - 1;
+        ends.restart();
+        for (int base = from; base < to && !ends.isStopped(); base += SignFinder.WIDTH) {
+            long signs = ends.next(base);
+            long quoted = ends.quoted();
+            long doubled = ends.escaped();
+            for (; signs != 0; signs &= signs - 1) {
+                int bit = Long.numberOfTrailingZeros(signs);
+                int at = base + bit;
                 byte sign = data[at];
-                if (sign == delimiter) {
-                    field(batch, field++, fieldStart, at, quoted);
-                    quoted = NOT_QUOTED;
-                    fieldStart = at + 1;
-                } else if (sign == LF || sign == CR) {
-                    if (at > recordStart) {
-                        field(batch, field, fieldStart, at, quoted);
-                        endRow(batch, recordStart, at, field + 1, malformed);
-                        line++;
-                    } else if (sign == CR || !afterCr) {
-                        line++; // an empty line is no record
-                    }
-                    afterCr = sign == CR;
-                    recordStart = at + 1;
-                    fieldStart = recordStart;
+                if (sign == delimiter || at > recordStart) {
+                    int quotes = (int) (quoted >>> bit) & 1;
+                    field(batch, field++, fieldStart + quotes, at - quotes, ((doubled >>> bit) & 1) != 0);
+                }
+                fieldStart = at + 1;
+                if (sign != delimiter) {
+                    endLine(batch, recordStart, at, field, sign);
+                    recordStart = fieldStart;
                     field = 0;
-                    quoted = NOT_QUOTED;
-                    malformed = false;
                     if (batch.isFull()) {
                         return recordStart;
                     }
-                } else if (at == fieldStart && quoted == NOT_QUOTED) {
-                    escaped = false;
-                    int closing = closingQuote(data, at + 1, to, isEnd);
-                    if (closing < 0) {
-                        return recordStart;
-                    }
-                    quoted = ((long) (closing - at - 1) << 1) | (escaped ? 1 : 0);
-                    int end = fieldEnd(data, closing + 1, to);
-                    malformed |= end > closing + 1;
-                    signs = end < next ? signs & (-1L << (end - base)) : 0;
-                    next = Math.max(next, end);
                 }
             }
         }
-        if (!isEnd || recordStart == to || batch.isFull()) {
-            return recordStart;
-        }
-        field(batch, field, fieldStart, to, quoted);
-        endRow(batch, recordStart, to, field + 1, malformed);
-        return to;
+        return recordStart;
     }
 
-    /** Adds a field that ends here; a quoted one by its length and whether it is escaped. */
-    private void field(FieldSink batch, int field, int start, int end, long quoted) {
+    private void field(FieldSink batch, int field, int start, int end, boolean isEscaped) {
         if (field < columnOfField.length && columnOfField[field] >= 0) {
-            if (quoted == NOT_QUOTED) {
-                batch.field(columnOfField[field], start, end - start, false);
-            } else {
-                batch.field(columnOfField[field], start + 1, (int) (quoted >>> 1), (quoted & 1) != 0);
-            }
+            batch.field(columnOfField[field], start, end - start, isEscaped);
         }
+    }
+
+    private void endLine(FieldSink batch, int start, int end, int fields, byte lineEnd) {
+        if (end > start) {
+            batch.endRow(start, end - start, fields, line++);
+        } else if (lineEnd == CR || !afterCr) {
+            line++; // an empty line is no record
+        }
+        afterCr = lineEnd == CR;
     }
 
     /** The quote that closes the field, or -1 if it isn't there or may still be the first half of a doubled one. */

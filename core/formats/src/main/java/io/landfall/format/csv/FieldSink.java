@@ -7,7 +7,10 @@ public interface FieldSink {
     /** Whether the parser must pause. */
     boolean isFull();
 
-    /** A field without its quotes; it is escaped if it holds doubled quotes or escape characters. */
+    /**
+     * A field without its quotes; it is escaped if it holds doubled quotes or escape characters. Until a record ends, the parser may
+     * start it again with its first field.
+     */
     void field(int column, int start, int length, boolean escaped);
 
     /** Ends a record that starts in this line, from 1. */

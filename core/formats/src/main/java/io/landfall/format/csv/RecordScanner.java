@@ -36,10 +36,10 @@ public final class RecordScanner {
     private final byte[] trailerPrefix;
     private final boolean unitsLine;
 
-    /** Whether only delimiter, quote and line ends mean anything in rows, so that {@link SignFinder} can search. */
+    /** Whether only delimiter, quote and line ends mean anything in rows, so that {@link FieldEnds} can search. */
     private final boolean byWords;
 
-    private final SignFinder finder;
+    private final FieldEnds ends;
     private final long rangeBytes;
     private final int entry;
     private final int firstIndex;
@@ -92,8 +92,8 @@ public final class RecordScanner {
         this.trailerPrefix = dialect.trailer()
                 .map(trailer -> trailer.prefix().getBytes(Charset.forName(dialect.charset())))
                 .orElse(new byte[0]);
-        this.byWords = escape == NO_BYTE && comment == NO_BYTE && trailerPrefix.length == 0;
-        this.finder = new SignFinder(quote == NO_BYTE ? LF : (byte) quote, LF);
+        this.byWords = FieldEnds.canSearch(dialect) && trailerPrefix.length == 0;
+        this.ends = new FieldEnds(dialect);
         this.rangeBytes = rangeBytes;
         this.entry = entry;
         this.firstIndex = firstIndex;
@@ -169,7 +169,11 @@ public final class RecordScanner {
         while (from < end && !onlySignsMatter()) {
             take(bytes[from++]);
         }
-        scanSigns(bytes, from, end);
+        ends.begin(bytes, end);
+        while (from < end) {
+            from = position == recordStart ? scanRegular(bytes, from, end) : from;
+            from = scanRecord(bytes, from, end);
+        }
     }
 
     /** Whether the header and the first row, whose bytes are kept, are over. */
@@ -177,19 +181,40 @@ public final class RecordScanner {
         return byWords && phase == Phase.ROWS && (rows > rowsBeforeRange || !ranges.isEmpty());
     }
 
-    /** Takes the quotes and line ends, and passes over the bytes between them. */
-    private void scanSigns(byte[] bytes, int from, int end) throws UnreadableFileException {
-        finder.begin(bytes, end);
+    /** Takes records for as long as {@link FieldEnds} finds their line ends. Returns the start of the first other one. */
+    private int scanRegular(byte[] bytes, int from, int end) throws UnreadableFileException {
         int next = from;
-        for (int base = from; base < end; base += SignFinder.WIDTH) {
-            for (long signs = finder.signs(base); signs != 0; signs &= signs - 1) {
+        ends.restart();
+        for (int base = from; base < end && !ends.isStopped(); base += SignFinder.WIDTH) {
+            for (long signs = ends.next(base) & ends.lineEnds(base); signs != 0; signs &= signs - 1) {
                 int at = base + Long.numberOfTrailingZeros(signs);
+                if (at - next > MAX_RECORD_BYTES) {
+                    return next; // the error names the quote in which the limit is reached
+                }
                 passOver(bytes, next, at);
                 take(bytes[at]);
                 next = at + 1;
             }
         }
+        return next;
+    }
+
+    /** Takes each quote and line end of one record, and passes over the bytes between them. Returns where it ends. */
+    private int scanRecord(byte[] bytes, int from, int end) throws UnreadableFileException {
+        int next = from;
+        for (int base = from; base < end; base += SignFinder.WIDTH) {
+            for (long signs = ends.quotes(base) | ends.lineEnds(base); signs != 0; signs &= signs - 1) {
+                int at = base + Long.numberOfTrailingZeros(signs);
+                passOver(bytes, next, at);
+                take(bytes[at]);
+                next = at + 1;
+                if (position == recordStart) {
+                    return next;
+                }
+            }
+        }
         passOver(bytes, next, end);
+        return end;
     }
 
     private void passOver(byte[] bytes, int from, int to) throws UnreadableFileException {

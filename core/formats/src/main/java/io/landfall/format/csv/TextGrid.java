@@ -108,6 +108,9 @@ public record TextGrid(TextSource.Bytes bytes, CsvDialect dialect, long skipLine
 
         @Override
         public void field(int column, int start, int length, boolean escaped) {
+            if (column == 0) {
+                cells.clear();
+            }
             cells.add(
                     escaped
                             ? new String(CsvParser.unescaped(data, start, length, dialect), charset)

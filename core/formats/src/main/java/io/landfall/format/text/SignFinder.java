@@ -3,8 +3,8 @@ package io.landfall.format.text;
 import java.util.Arrays;
 
 /**
- * Finds the signs of a delimited text, 64 bytes at a time: line ends and two other ASCII characters, such as delimiter
- * and quote. The result is a bit mask, so that a caller's loop runs once for each sign, and not for each byte. Not
+ * Finds up to three ASCII characters in a text, such as its delimiter and line ends, 64 bytes at a time.
+ * The result is a bit mask, so that a caller's loop runs once for each sign, and not for each byte. Not
  * thread-safe.
  */
 public final class SignFinder {
@@ -12,13 +12,16 @@ public final class SignFinder {
     public static final int WIDTH = Long.SIZE;
 
     /** Marked at once: enough to keep a vectorized loop busy, few enough to stay in the cache. */
-    private static final int PIECE = 16 << 10;
+    private static final int PIECE = 4 << 10;
+
+    private static final byte[] NO_MARKS = new byte[PIECE];
 
     /** Multiplying by it moves the highest bit of each byte into the highest byte. */
     private static final long GATHER = 0x0002040810204081L;
 
-    private final byte one;
-    private final byte other;
+    private final byte first;
+    private final byte second;
+    private final byte third;
     private byte[] text = new byte[0];
     private int end;
 
@@ -26,14 +29,16 @@ public final class SignFinder {
     private byte[] marks = new byte[0];
 
     private int pieceStart;
+    private boolean isPieceEmpty;
 
     /** The last offset in the text whose mask is within the current piece. */
     private int lastInPiece;
 
-    /** Creates a finder for LF, CR and two other ASCII characters, which may be equal to each other or to a line end. */
-    public SignFinder(byte one, byte other) {
-        this.one = one;
-        this.other = other;
+    /** The characters may be equal. */
+    public SignFinder(byte first, byte second, byte third) {
+        this.first = first;
+        this.second = second;
+        this.third = third;
     }
 
     /** Starts searching a text, which must not change during the search. */
@@ -46,11 +51,14 @@ public final class SignFinder {
     /**
      * A bit for each of the next {@link #WIDTH} bytes, set if it is a sign. Bits after the end of the text are 0.
      *
-     * @param from an offset in the text, not before that of the previous call
+     * @param from an offset in the text; the search is fast if offsets ascend
      */
     public long signs(int from) {
-        if (from > lastInPiece) {
+        if (from > lastInPiece || from < pieceStart) {
             markPiece(from);
+        }
+        if (isPieceEmpty) {
+            return 0;
         }
         int at = from - pieceStart;
         long signs = 0;
@@ -66,7 +74,8 @@ public final class SignFinder {
             marks = new byte[length + WIDTH];
         }
         System.arraycopy(text, from, marks, 0, length);
-        mark(marks, length, one, other);
+        mark(marks, length, first, second, third);
+        isPieceEmpty = Arrays.equals(marks, 0, length, NO_MARKS, 0, length);
         Arrays.fill(marks, length, length + WIDTH, (byte) 0);
         pieceStart = from;
         lastInPiece = from + length == end ? end : from + length - WIDTH;
@@ -77,10 +86,10 @@ public final class SignFinder {
      * instructions only while this loop is short, works in place and has no branch; without them it is over ten times
      * slower. Check changes with {@code ./landfall bench loops}.
      */
-    private static void mark(byte[] bytes, int length, int one, int other) {
+    private static void mark(byte[] bytes, int length, int first, int second, int third) {
         for (int i = 0; i < length; i++) {
             int b = bytes[i];
-            int equal = ((b ^ '\n') - 1) | ((b ^ '\r') - 1) | ((b ^ one) - 1) | ((b ^ other) - 1);
+            int equal = ((b ^ first) - 1) | ((b ^ second) - 1) | ((b ^ third) - 1);
             bytes[i] = (byte) (equal & ~b & 0x80);
         }
     }

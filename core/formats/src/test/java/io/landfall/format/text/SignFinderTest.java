@@ -14,7 +14,7 @@ class SignFinderTest {
         for (int round = 0; round < 100; round++) {
             byte one = (byte) random.nextInt(128);
             byte other = (byte) random.nextInt(128);
-            SignFinder finder = new SignFinder(one, other);
+            SignFinder finder = new SignFinder(one, other, (byte) '\n');
             for (int longest : new int[] {50_000, 200, 50_000}) {
                 byte[] text = new byte[1 + random.nextInt(longest)];
                 random.nextBytes(text);
@@ -32,7 +32,7 @@ class SignFinderTest {
     private static long compared(byte[] text, int from, int end, byte one, byte other) {
         long signs = 0;
         for (int i = from; i < Math.min(end, from + 64); i++) {
-            if (text[i] == '\n' || text[i] == '\r' || text[i] == one || text[i] == other) {
+            if (text[i] == '\n' || text[i] == one || text[i] == other) {
                 signs |= 1L << (i - from);
             }
         }
