@@ -13,6 +13,9 @@ public final class EightBytes {
     private static final long LOW_BITS = 0x7F7F7F7F7F7F7F7FL;
     private static final long HIGHEST_BITS = 0x8080808080808080L;
 
+    /** Texts are compared and hashed in steps of four words, which may overlap. The end of a loop is often mispredicted. */
+    private static final int STEP = 4 * Long.BYTES;
+
     private EightBytes() {}
 
     /**
@@ -34,6 +37,19 @@ public final class EightBytes {
             word = (word << Byte.SIZE) | (bytes[offset + i] & 0xFF);
         }
         return word;
+    }
+
+    /** Reads the first eight of one or more bytes; the other bytes of the word are 0. */
+    public static long upToEight(byte[] bytes, int offset, int length) {
+        if (offset > bytes.length - Long.BYTES) {
+            return upToSeven(bytes, offset, length);
+        }
+        return at(bytes, offset) & (-1L >>> (Long.SIZE - Math.min(length, Long.BYTES) * Byte.SIZE));
+    }
+
+    /** Writes eight bytes. */
+    public static void put(byte[] bytes, int offset, long word) {
+        WORDS.set(bytes, offset, word);
     }
 
     /** Sets the highest bit of each byte that is 0. */
@@ -73,28 +89,24 @@ public final class EightBytes {
 
     /** Whether two ranges of the same length are equal. */
     public static boolean areEqual(byte[] one, int from, byte[] other, int otherFrom, int length) {
+        if (length < Long.BYTES) {
+            return upToSeven(one, from, length) == upToSeven(other, otherFrom, length);
+        }
+        int last = length - Long.BYTES;
+        long different = 0;
         int i = 0;
-        for (; length - i >= Long.BYTES; i += Long.BYTES) {
-            if (at(one, from + i) != at(other, otherFrom + i)) {
-                return false;
-            }
-        }
-        if (i > 0 && i < length) {
-            int back = length - Long.BYTES;
-            return at(one, from + back) == at(other, otherFrom + back);
-        }
-        return upToSeven(one, from + i, length - i) == upToSeven(other, otherFrom + i, length - i);
-    }
-
-    /** A fast hash for hash tables. */
-    public static long hash(byte[] bytes, int offset, int length) {
-        long hash = length * 0x9E3779B97F4A7C15L;
-        int at = offset;
-        int end = offset + length;
-        for (; end - at >= Long.BYTES; at += Long.BYTES) {
-            hash = mixed(hash ^ at(bytes, at));
-        }
-        return at < end ? mixed(hash ^ upToSeven(bytes, at, end - at)) : hash;
+        do {
+            int first = Math.min(i, last);
+            int second = Math.min(i + Long.BYTES, last);
+            int third = Math.min(i + 2 * Long.BYTES, last);
+            int fourth = Math.min(i + 3 * Long.BYTES, last);
+            different |= (at(one, from + first) ^ at(other, otherFrom + first))
+                    | (at(one, from + second) ^ at(other, otherFrom + second))
+                    | (at(one, from + third) ^ at(other, otherFrom + third))
+                    | (at(one, from + fourth) ^ at(other, otherFrom + fourth));
+            i += STEP;
+        } while (i < length);
+        return different == 0;
     }
 
     /**
@@ -105,6 +117,20 @@ public final class EightBytes {
         return length < Long.BYTES
                 ? upToSeven(bytes, offset, length) | ((long) length << 56)
                 : hash(bytes, offset, length) | Long.MIN_VALUE;
+    }
+
+    private static long hash(byte[] bytes, int offset, int length) {
+        long hash = length * 0x9E3779B97F4A7C15L;
+        int last = offset + length - Long.BYTES;
+        int i = offset;
+        do {
+            hash = mixed(hash ^ at(bytes, Math.min(i, last)));
+            hash = mixed(hash ^ at(bytes, Math.min(i + Long.BYTES, last)));
+            hash = mixed(hash ^ at(bytes, Math.min(i + 2 * Long.BYTES, last)));
+            hash = mixed(hash ^ at(bytes, Math.min(i + 3 * Long.BYTES, last)));
+            i += STEP;
+        } while (i < offset + length);
+        return hash;
     }
 
     private static long mixed(long value) {

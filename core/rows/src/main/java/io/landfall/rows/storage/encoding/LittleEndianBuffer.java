@@ -29,6 +29,15 @@ final class LittleEndianBuffer {
         return BytesInput.from(bytes, 0, used);
     }
 
+    /** The array, valid until the buffer is changed. */
+    byte[] array() {
+        return bytes;
+    }
+
+    int getInt(int at) {
+        return (int) INTS.get(bytes, at);
+    }
+
     /** Ensures capacity for more bytes. */
     void reserve(int more) {
         if (bytes.length - used < more) {

@@ -8,7 +8,6 @@ import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.io.api.Binary;
 
 /** Encodes a BINARY column with UTF-8 text. */
 public final class TextColumnEncoder extends ColumnEncoder {
@@ -23,9 +22,6 @@ public final class TextColumnEncoder extends ColumnEncoder {
     private boolean useDictionary = true;
     private boolean pays;
     private int count;
-    private byte[] minimum = new byte[0];
-    private byte[] maximum = new byte[0];
-    private boolean hasBounds;
 
     /**
      * Creates an empty column.
@@ -50,7 +46,6 @@ public final class TextColumnEncoder extends ColumnEncoder {
         plain.clear();
         count = 0;
         page++;
-        hasBounds = false;
     }
 
     @Override
@@ -95,7 +90,6 @@ public final class TextColumnEncoder extends ColumnEncoder {
     }
 
     private void putPlain(byte[] bytes, int start, int length) {
-        bound(bytes, start, length);
         plain.putInt(length);
         plain.put(bytes, start, length);
     }
@@ -108,8 +102,9 @@ public final class TextColumnEncoder extends ColumnEncoder {
         }
     }
 
-    /** Updates minimum and maximum with all dictionary entries that the page uses. */
-    private void boundIds() {
+    /** The bounds of all dictionary entries that the page uses. */
+    private TextBounds boundsOfIds() {
+        TextBounds bounds = new TextBounds(dictionary.bytes());
         if (seenIn.length < dictionary.size()) {
             seenIn = Arrays.copyOf(seenIn, Math.max(dictionary.size(), seenIn.length * 2));
         }
@@ -119,9 +114,10 @@ public final class TextColumnEncoder extends ColumnEncoder {
             if (seenIn[id] != page) {
                 unseen--;
                 seenIn[id] = page;
-                bound(dictionary.bytes(), dictionary.start(id), dictionary.length(id));
+                bounds.add(dictionary.start(id), dictionary.length(id));
             }
         }
+        return bounds;
     }
 
     /** Size of the page's values without the dictionary, in bytes. */
@@ -133,18 +129,15 @@ public final class TextColumnEncoder extends ColumnEncoder {
         return bytes;
     }
 
-    /** Updates minimum and maximum with a text. */
-    private void bound(byte[] bytes, int start, int length) {
-        int end = start + length;
-        if (!hasBounds) {
-            hasBounds = true;
-            minimum = Arrays.copyOfRange(bytes, start, end);
-            maximum = minimum;
-        } else if (Arrays.compareUnsigned(bytes, start, end, minimum, 0, minimum.length) < 0) {
-            minimum = Arrays.copyOfRange(bytes, start, end);
-        } else if (Arrays.compareUnsigned(bytes, start, end, maximum, 0, maximum.length) > 0) {
-            maximum = Arrays.copyOfRange(bytes, start, end);
+    private TextBounds boundsOfPlain() {
+        TextBounds bounds = new TextBounds(plain.array());
+        int at = 0;
+        while (at < plain.size()) {
+            int length = plain.getInt(at);
+            bounds.add(at + Integer.BYTES, length);
+            at += Integer.BYTES + length;
         }
+        return bounds;
     }
 
     @Override
@@ -179,14 +172,9 @@ public final class TextColumnEncoder extends ColumnEncoder {
 
     @Override
     Statistics<?> statistics() {
-        if (useDictionary) {
-            boundIds();
-        }
         Statistics<?> statistics = Statistics.createStats(type());
-        if (hasBounds) {
-            statistics.updateStats(Binary.fromConstantByteArray(minimum));
-            statistics.updateStats(Binary.fromConstantByteArray(maximum));
-        }
+        TextBounds bounds = useDictionary ? boundsOfIds() : boundsOfPlain();
+        bounds.addTo(statistics);
         return statistics;
     }
 
