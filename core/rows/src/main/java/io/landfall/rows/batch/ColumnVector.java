@@ -170,11 +170,36 @@ public abstract sealed class ColumnVector {
         }
 
         private void setCopy(int row, byte[] source, int start, int length) {
+            System.arraycopy(source, start, room(row, length), used, length);
+            setWritten(row, used + length);
+        }
+
+        /** Whether the texts are slices of the input so far. */
+        public boolean isShared() {
+            return !own;
+        }
+
+        /** The array into which the text of a row may be written, with room for so many bytes from {@link #free}. */
+        public byte[] room(int row, int length) {
             if (!own) {
                 copyRowsBefore(row);
             }
-            append(source, start, length);
-            place(row, used - length, length);
+            if (length > bytes.length - used) {
+                bytes = Arrays.copyOf(
+                        bytes, Math.max(Math.addExact(used, length), Math.min(bytes.length, 1 << 29) * 2));
+                ownBytes = bytes;
+            }
+            return bytes;
+        }
+
+        public int free() {
+            return used;
+        }
+
+        /** Gives a row the bytes that were written into its {@link #room}. */
+        public void setWritten(int row, int end) {
+            place(row, used, end - used);
+            used = end;
         }
 
         private void copyRowsBefore(int row) {
@@ -187,16 +212,6 @@ public abstract sealed class ColumnVector {
             for (int earlier = 0; earlier < row; earlier++) {
                 setCopy(earlier, shared, start(earlier), length(earlier));
             }
-        }
-
-        private void append(byte[] source, int start, int length) {
-            if (length > bytes.length - used) {
-                bytes = Arrays.copyOf(
-                        bytes, Math.max(Math.addExact(used, length), Math.min(bytes.length, 1 << 29) * 2));
-                ownBytes = bytes;
-            }
-            System.arraycopy(source, start, bytes, used, length);
-            used += length;
         }
     }
 }

@@ -125,6 +125,11 @@ final class ColumnRules {
                         : TimeParser::fixedWidthTimestamps);
     }
 
+    /** Whether a text has no pattern to match, or matches it. */
+    boolean matchesPattern(byte[] bytes, int start, int length) {
+        return pattern.isEmpty() || pattern.get().matches(bytes, start, length);
+    }
+
     Column column() {
         return column;
     }
@@ -190,7 +195,7 @@ final class ColumnRules {
         if (respell && broken.equals("type")) {
             broken = respelled(spelled.orElseThrow(), texts.lenient(bytes, from, to - from), vector, row);
         }
-        if (broken.isEmpty() && pattern.isPresent() && !pattern.get().matches(bytes, from, to - from)) {
+        if (broken.isEmpty() && !matchesPattern(bytes, from, to - from)) {
             broken = "pattern";
         }
         if (broken.isEmpty() && !isAllowed(bytes, from, to - from, vector, row)) {

@@ -24,12 +24,12 @@ import java.util.stream.LongStream;
  * <p>Each type has its own loop on purpose. A shared loop would need a virtual call per value, which the JIT compiler
  * can't inline if a contract has three or more column types.
  */
-abstract sealed class ColumnValidator {
+abstract class ColumnValidator {
     private final ColumnRules rules;
     private final FieldUnquoter fields;
     private final TextSet nullWords;
 
-    private ColumnValidator(ColumnRules rules, FieldUnquoter fields, CsvDialect dialect) {
+    ColumnValidator(ColumnRules rules, FieldUnquoter fields, CsvDialect dialect) {
         this.rules = rules;
         this.fields = fields;
         // A word without digits is never parsed as a number, so numbers of its length need not take the slow path.
@@ -45,19 +45,16 @@ abstract sealed class ColumnValidator {
         CsvDialect dialect = written.dialect();
         ColumnRules rules = new ColumnRules(written);
         if (column.type() instanceof ColumnType.Text) {
-            return written.spelling().isPresent()
-                    ? new AnyValues(rules, fields, dialect)
-                    : new TextValues(rules, fields, column, dialect);
+            return new TextValues(rules, fields, written);
         }
         boolean usual = column.pattern().isEmpty()
                 && written.conversion().isEmpty()
-                && column.allowed().isEmpty()
-                && dialect.thousandsSeparator() == CsvDialect.NONE;
+                && column.allowed().isEmpty();
         if (usual && column.type() instanceof ColumnType.Float64) {
-            return new DoubleValues(rules, fields, column, dialect);
+            return new DoubleValues(rules, fields, written);
         }
         if (usual && (column.type() instanceof ColumnType.Int64 || column.type() instanceof ColumnType.Decimal)) {
-            return new LongValues(rules, fields, column, dialect);
+            return new LongValues(rules, fields, written);
         }
         if (usual && column.type() instanceof ColumnType.Bool) {
             return new BooleanValues(rules, fields, dialect);
@@ -101,6 +98,10 @@ abstract sealed class ColumnValidator {
     /** Whether a field has no escapes and is not a null word. */
     final boolean isLiteral(long slice) {
         return !SliceBatch.isEscaped(slice) && !nullWords.hasLength(SliceBatch.length(slice));
+    }
+
+    final boolean isNullWord(byte[] bytes, int start, int length) {
+        return nullWords.contains(bytes, start, length);
     }
 
     /** The rule that a row breaks, or {@link ColumnRules#HOLDS}; keeps no value. */
@@ -166,9 +167,11 @@ abstract sealed class ColumnValidator {
         /** The rows of the batch before this one are parsed. */
         private int runEnd;
 
-        DoubleValues(ColumnRules rules, FieldUnquoter fields, Column column, CsvDialect dialect) {
-            super(rules, fields, dialect);
-            this.number = new ShortNumberParser(dialect.decimalSeparator());
+        DoubleValues(ColumnRules rules, FieldUnquoter fields, WrittenColumn written) {
+            super(rules, fields, written.dialect());
+            Column column = written.column();
+            CsvDialect dialect = written.dialect();
+            this.number = new ShortNumberParser(dialect.decimalSeparator(), written.groupSeparators());
             this.minimum = column.minimum().map(BigDecimal::doubleValue).orElse(Double.NEGATIVE_INFINITY);
             this.maximum = column.maximum().map(BigDecimal::doubleValue).orElse(Double.POSITIVE_INFINITY);
             this.hasLimits = column.minimum().isPresent() || column.maximum().isPresent();
@@ -204,7 +207,9 @@ abstract sealed class ColumnValidator {
                     int start = SliceBatch.start(slice);
                     int length = SliceBatch.length(slice);
                     boolean read = isLiteral(slice)
-                            && (number.parse(data, start, length) || number.parseLonger(data, start, length));
+                            && (number.parse(data, start, length)
+                                    || number.parseGrouped(data, start, length)
+                                    || number.parseLonger(data, start, length));
                     double value = number.value();
                     if (read && value >= minimum && value <= maximum) {
                         target.set(row, value);
@@ -232,9 +237,11 @@ abstract sealed class ColumnValidator {
         /** For the column's scale. None if a null word looks like a number. */
         private final Optional<FixedScaleParser> runs;
 
-        LongValues(ColumnRules rules, FieldUnquoter fields, Column column, CsvDialect dialect) {
-            super(rules, fields, dialect);
-            this.number = new ShortNumberParser(dialect.decimalSeparator());
+        LongValues(ColumnRules rules, FieldUnquoter fields, WrittenColumn written) {
+            super(rules, fields, written.dialect());
+            Column column = written.column();
+            CsvDialect dialect = written.dialect();
+            this.number = new ShortNumberParser(dialect.decimalSeparator(), written.groupSeparators());
             int digits = column.type() instanceof ColumnType.Decimal decimal ? decimal.precision() : Long.SIZE;
             this.scale = column.type() instanceof ColumnType.Decimal decimal ? decimal.scale() : 0;
             long largest = digits < DIGITS ? BigDecimal.TEN.pow(digits).longValueExact() - 1 : Long.MAX_VALUE;
@@ -266,7 +273,9 @@ abstract sealed class ColumnValidator {
                     int start = SliceBatch.start(slice);
                     int length = SliceBatch.length(slice);
                     boolean read = isLiteral(slice)
-                            && (number.parse(data, start, length) || number.parseLonger(data, start, length));
+                            && (number.parse(data, start, length)
+                                    || number.parseGrouped(data, start, length)
+                                    || number.parseLonger(data, start, length));
                     int missing = scale - number.scale();
                     boolean fits = missing >= 0
                             && missing <= DIGITS
@@ -387,52 +396,6 @@ abstract sealed class ColumnValidator {
                 values[row] = values[first];
             }
             return rows - 1;
-        }
-    }
-
-    private static final class TextValues extends ColumnValidator {
-        private final TextSet allowed;
-        private final boolean hasPattern;
-
-        TextValues(ColumnRules rules, FieldUnquoter fields, Column column, CsvDialect dialect) {
-            super(rules, fields, dialect);
-            Charset charset = Charset.forName(dialect.charset());
-            this.allowed = new TextSet(column.allowed(), charset);
-            this.hasPattern = column.pattern().isPresent();
-        }
-
-        @Override
-        int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
-            ColumnVector.Texts target = (ColumnVector.Texts) vector;
-            for (int row = from; ; ) {
-                int end = hasPattern ? row : usualUntil(batch, batch.slices(column), row, broken);
-                target.setAll(batch.data(), batch.slices(column), row, end);
-                if (end == batch.rows() || !broken.contains(end)) {
-                    return end;
-                }
-                row = end + 1;
-            }
-        }
-
-        /** The first row that has a violation, or whose text must be decoded or checked further. */
-        private int usualUntil(SliceBatch batch, long[] slices, int from, RowViolations broken) {
-            byte[] data = batch.data();
-            boolean ascii = batch.isAscii();
-            int rows = batch.rows();
-            for (int row = from; row < rows; row++) {
-                long slice = slices[row];
-                int start = SliceBatch.start(slice);
-                int length = SliceBatch.length(slice);
-                boolean usual = !broken.contains(row)
-                        && length > 0
-                        && isLiteral(slice)
-                        && (ascii || EightBytes.areAscii(data, start, start + length))
-                        && (allowed.isEmpty() || allowed.contains(data, start, length));
-                if (!usual) {
-                    return row;
-                }
-            }
-            return rows;
         }
     }
 }

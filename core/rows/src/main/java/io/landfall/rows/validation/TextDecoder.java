@@ -1,6 +1,7 @@
 package io.landfall.rows.validation;
 
 import io.landfall.format.text.EightBytes;
+import io.landfall.format.text.Utf8Words;
 import io.landfall.rows.batch.ColumnVector;
 import io.landfall.rows.parsing.SliceBatch;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ final class TextDecoder {
     /** Stores a text as UTF-8 in a vector. Returns false if its bytes are not valid in the charset. */
     boolean decode(byte[] bytes, int start, int length, ColumnVector.Texts vector, int row) {
         if (EightBytes.areAscii(bytes, start, start + length)
-                || (isUtf8 && hasOnlyShortSequences(bytes, start, start + length))) {
+                || (isUtf8 && Utf8Words.areCommon(bytes, start, start + length))) {
             vector.set(row, bytes, start, length);
             return true;
         }
@@ -49,18 +50,6 @@ final class TextDecoder {
             strict.flush(text);
             byte[] utf8 = text.flip().toString().getBytes(StandardCharsets.UTF_8);
             vector.set(row, utf8, 0, utf8.length);
-        }
-        return true;
-    }
-
-    /** Whether all is valid UTF-8 of one or two bytes a character, as Latin and Cyrillic letters are. */
-    private static boolean hasOnlyShortSequences(byte[] bytes, int from, int to) {
-        int at = from;
-        while (at < to) {
-            int lead = bytes[at++] & 0xFF;
-            if (lead >= 0x80 && (lead < 0xC2 || lead > 0xDF || at == to || (bytes[at++] & 0xC0) != 0x80)) {
-                return false;
-            }
         }
         return true;
     }

@@ -11,6 +11,7 @@ import io.landfall.contract.reading.Spelling;
 import io.landfall.format.value.TimeTypes;
 import io.landfall.format.value.WrittenTime;
 import io.landfall.rows.batch.ColumnVector;
+import io.landfall.rows.validation.value.ThousandsSeparator;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,21 @@ public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling
 
     Optional<Conversion> conversion() {
         return spelling.flatMap(Spelling::conversion);
+    }
+
+    /** The characters that certainly separate groups of three digits: the declared ones, or those that the spelling reads. */
+    List<byte[]> groupSeparators() {
+        Charset charset = Charset.forName(dialect.charset());
+        if (dialect.thousandsSeparator() != CsvDialect.NONE) {
+            return ThousandsSeparator.encoded(String.valueOf(dialect.thousandsSeparator()), charset);
+        }
+        Stream<String> spelled = spelling.stream().flatMap(own -> switch (own.decimal()) {
+            case "." -> Stream.of(" ", ",");
+            case "," -> Stream.of(" ", ".");
+            default -> Stream.of(" ");
+        });
+        return spelled.flatMap(sign -> ThousandsSeparator.encoded(sign, charset).stream())
+                .toList();
     }
 
     /** Whether a text is a value of the column's type, or a missing one, as the contract declares it. */

@@ -72,6 +72,13 @@ public final class ParsedText {
         return batch(contract, context(contract, header, TIME), bytes, capacity, firstRow);
     }
 
+    /** An empty batch over some bytes, for a parser of the caller's. */
+    public static SliceBatch unparsed(
+            DatasetContract contract, List<String> header, byte[] bytes, int capacity, long firstRow) {
+        return new SliceBatch(
+                context(contract, header, TIME), bytes, contract.columns().size(), capacity, firstRow);
+    }
+
     private static SliceBatch batch(
             DatasetContract contract, RangeContext context, byte[] bytes, int capacity, long firstRow) {
         SliceBatch batch = new SliceBatch(context, bytes, contract.columns().size(), capacity, firstRow);

@@ -179,7 +179,7 @@ class FastPathTest {
     }
 
     /** The values of the valid rows. Doubles are compared by their bits, because 0.0 and -0.0 differ. */
-    private static List<Object> values(TypedBatch batch, int column) {
+    static List<Object> values(TypedBatch batch, int column) {
         List<Object> values = new ArrayList<>();
         ColumnVector vector = batch.column(column);
         for (int row : selection(batch)) {

@@ -1,6 +1,7 @@
 package io.landfall.rows.validation.value;
 
 import io.landfall.format.text.EightBytes;
+import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
@@ -17,13 +18,34 @@ public final class ShortNumberParser {
     private static final long ZEROS = '0' * EightBytes.ONES;
     private static final long HIGH_HALVES = 0xF0F0F0F0F0F0F0F0L;
 
+    /** A double holds so many digits exactly. */
+    private static final int MAX_GROUPED_DIGITS = 15;
+
+    private static final int GROUP = 3;
+
     private final long separators;
+
+    /** The separators of groups, by their first byte; 0 for other bytes. Each has its bytes, and its length in the highest one. */
+    private final int[] groupSeparators;
+
     private long magnitude;
     private int sign;
     private int scale;
 
     public ShortNumberParser(char decimalSeparator) {
+        this(decimalSeparator, List.of());
+    }
+
+    /** Also for numbers with one of these characters between their groups of digits. Their first bytes must differ. */
+    public ShortNumberParser(char decimalSeparator, List<byte[]> groupSeparators) {
         this.separators = decimalSeparator * EightBytes.ONES;
+        this.groupSeparators = new int[groupSeparators.isEmpty() ? 0 : 1 << Byte.SIZE];
+        for (byte[] sign : groupSeparators) {
+            if (sign.length < Integer.BYTES) {
+                this.groupSeparators[sign[0] & 0xFF] =
+                        (int) EightBytes.upToSeven(sign, 0, sign.length) | sign.length << 24;
+            }
+        }
     }
 
     /** All digits of the last parsed number, as a signed integer. */
@@ -60,6 +82,48 @@ public final class ShortNumberParser {
         magnitude += front * (inBack ? 10_000_000 : 100_000_000);
         scale += frontScale;
         return true;
+    }
+
+    /** Parses a number with groups, such as {@code -12 345,6}. Returns false for all others, and if its first digit is 0. */
+    public boolean parseGrouped(byte[] bytes, int start, int length) {
+        if (groupSeparators.length == 0 || length <= GROUP + 1) {
+            return false;
+        }
+        int end = start + length;
+        sign = bytes[start] == '-' ? 1 : 0;
+        int first = start + sign;
+        magnitude = 0;
+        int at = digits(bytes, first, first + GROUP);
+        int count = at - first;
+        int separator = groupSeparators[bytes[at] & 0xFF];
+        int width = separator >>> 24;
+        if (count == 0 || width == 0 || bytes[first] == '0') {
+            return false;
+        }
+        while (end - at >= width + GROUP && EightBytes.upToSeven(bytes, at, width) == (separator & 0xFF_FFFF)) {
+            at += width + GROUP;
+            count += GROUP;
+            if (digits(bytes, at - GROUP, at) < at) {
+                return false;
+            }
+        }
+        scale = Math.max(0, end - at - 1);
+        boolean isWhole =
+                at == end || (scale > 0 && bytes[at] == (byte) separators && digits(bytes, at + 1, end) == end);
+        if (!isWhole || count + scale > MAX_GROUPED_DIGITS) {
+            scale = 0; // callers compute the value before they look at the result
+            return false;
+        }
+        return true;
+    }
+
+    /** Appends digits to the magnitude, and returns where they end. */
+    private int digits(byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to && bytes[at] >= '0' && bytes[at] <= '9') {
+            magnitude = 10 * magnitude + bytes[at++] - '0';
+        }
+        return at;
     }
 
     private boolean hasSeparator(byte[] bytes, int from, int to) {

@@ -26,6 +26,12 @@ public final class ThousandsSeparator {
     }
 
     private ThousandsSeparator(String declared, Charset charset, byte decimalSeparator) {
+        this.separators = encoded(declared, charset).toArray(byte[][]::new);
+        this.decimalSeparator = decimalSeparator;
+    }
+
+    /** The bytes of each character that a declared separator stands for. */
+    public static List<byte[]> encoded(String declared, Charset charset) {
         String all = SPACES.contains(declared) ? SPACES : declared;
         CharsetEncoder encoder = charset.newEncoder();
         List<byte[]> encoded = new ArrayList<>();
@@ -34,8 +40,7 @@ public final class ThousandsSeparator {
                 encoded.add(all.substring(i, i + 1).getBytes(encoder.charset()));
             }
         }
-        this.separators = encoded.toArray(byte[][]::new);
-        this.decimalSeparator = decimalSeparator;
+        return encoded;
     }
 
     /** The number without its separators; {@link #remove} returns its length. */
@@ -94,6 +99,7 @@ public final class ThousandsSeparator {
     int separatorAt(byte[] bytes, int at, int end) {
         for (byte[] separator : separators) {
             if (at + separator.length <= end
+                    && bytes[at] == separator[0]
                     && Arrays.equals(bytes, at, at + separator.length, separator, 0, separator.length)) {
                 return separator.length;
             }

@@ -30,6 +30,14 @@ class PatternRuleTest {
     }
 
     @Test
+    void judgesTextsOfAPatternWithMoreStatesThanItsTableHolds() {
+        PatternRule rule = new PatternRule("[01]*1[01]{11}", StandardCharsets.UTF_8);
+        for (int number = 1 << 13; number < 1 << 14; number++) {
+            assertThat(matches(rule, Integer.toBinaryString(number))).isEqualTo((number & 1 << 11) != 0);
+        }
+    }
+
+    @Test
     void judgesShortTextsAsLongOnes() {
         Random random = new Random(20_261_217);
         int matching = 0;
@@ -82,6 +90,17 @@ class PatternRuleTest {
             "é",
             "(?i)A",
             "1?",
+            "[]a]",
+            "[^]a]",
+            "\\[",
+            "]",
+            "a{2}",
+            "\\w{1,}",
+            "[ab]{0}",
+            ".{2,3}",
+            "a{,2}",
+            "a|",
+            "()",
             "-"
         };
         if (depth == 0 || random.nextInt(4) == 0) {
