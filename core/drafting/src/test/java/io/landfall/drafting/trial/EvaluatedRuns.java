@@ -33,21 +33,20 @@ import java.util.Optional;
 public final class EvaluatedRuns implements AutoCloseable {
     private final Hdfs files;
     private final ApplySql sql;
-    private final Map<String, UsualStandstill> earlier;
+    private Map<String, UsualStandstill> earlier = Map.of();
     private int count;
 
     /** The notes and the result tables of a file. */
     public record Run(List<Message> notes, Map<ResultTable, List<Map<String, Optional<Object>>>> results) {}
 
     public EvaluatedRuns(Path folder) throws IOException {
-        this(folder, Map.of());
-    }
-
-    /** Judges each run as if earlier runs had shown this of its channels. */
-    public EvaluatedRuns(Path folder, Map<String, UsualStandstill> earlier) throws IOException {
-        this.earlier = earlier;
         files = Hdfs.connect(Hdfs.scratchRoot(folder));
         sql = new ApplySql(files, files, 1L << 30, Duration.ofMinutes(10));
+    }
+
+    /** Judges the next runs as if earlier ones had shown this of their channels. */
+    public void follow(Map<String, UsualStandstill> shown) {
+        earlier = Map.copyOf(shown);
     }
 
     public Run of(DatasetContract contract, String text) throws IOException, InterruptedException {

@@ -47,7 +47,8 @@ class CoverageTest {
 
     @BeforeAll
     static void shareOneProcess(@TempDir Path folder) throws IOException {
-        runs = new EvaluatedRuns(folder, Map.of("a", UsualStandstill.STEADY, "b", UsualStandstill.STEADY));
+        runs = new EvaluatedRuns(folder);
+        runs.follow(Map.of("a", UsualStandstill.STEADY, "b", UsualStandstill.STEADY));
     }
 
     @AfterAll

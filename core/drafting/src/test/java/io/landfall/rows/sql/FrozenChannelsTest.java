@@ -14,13 +14,14 @@ import io.landfall.totals.verdict.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -246,17 +247,17 @@ class FrozenChannelsTest {
     }
 
     /**
-     * A good run has a limit on each kind of channel, except one that never changes and so needs an earlier run. A bad one has a limit on each lively kind with each fault.
+     * A good run has a limit on each kind of channel, and follows another good run. A bad one has a limit on each lively kind with each
+     * fault, and no earlier run.
      */
     private static void generate(int firstSeed, int seeds) throws Exception {
         List<String> failed = new ArrayList<>();
         for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             int rows = 600 + random.nextInt(2_400);
-            Run good = limited(Stream.of(GeneratedChannel.values())
-                    .map(kind -> kind.readings(random, rows))
-                    .filter(readings -> DoubleStream.of(readings).distinct().count() > 1)
-                    .toList());
+            runs.follow(shownBy(goodChannels(random, rows)));
+            Run good = limited(goodChannels(random, rows));
+            runs.follow(Map.of());
             if (!note(good).equals("Verdict: pass")) {
                 failed.add("seed " + seed + ": " + note(good));
             }
@@ -272,6 +273,25 @@ class FrozenChannelsTest {
                     .containsOnly(OPEN);
         }
         assertThat(failed).hasSizeLessThanOrEqualTo(seeds / 50);
+    }
+
+    private static List<double[]> goodChannels(Random random, int rows) {
+        return Stream.of(GeneratedChannel.values())
+                .map(kind -> kind.readings(random, rows))
+                .toList();
+    }
+
+    private static Map<String, UsualStandstill> shownBy(List<double[]> channels) {
+        Map<String, UsualStandstill> shown = new HashMap<>();
+        for (double[] readings : channels) {
+            ChannelWatch watch = new ChannelWatch();
+            IntStream.range(0, readings.length).forEach(row -> watch.add(row, readings[row]));
+            shown.put(
+                    "c" + shown.size(),
+                    watch.finish((readings.length - 1) / 10.0, UsualStandstill.UNKNOWN)
+                            .usual());
+        }
+        return shown;
     }
 
     private static Run limited(List<double[]> channels) throws Exception {
