@@ -115,6 +115,13 @@ class CheckedFormsTest {
         Files.write(root.resolve("ward.odcs.yaml"), editor.document());
         combine(0, "in", "--out", "confirmed.csv", "--contract", "ward.odcs.yaml");
         assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("added over periods");
+
+        ((ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY)).retain("by");
+        Files.write(root.resolve("ward.odcs.yaml"), editor.document());
+        combine(0, "in", "--out", "learnt.csv", "--contract", "ward.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .as("a form that takes its lines from its first file")
+                .contains("Some lines (Beds, 10) are added over periods");
     }
 
     private void sections(String depot, String month, int size, double wages, int people) throws IOException {

@@ -1,5 +1,6 @@
 package io.landfall.reading.form;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.total.Measure.Summary;
@@ -50,8 +51,15 @@ public final class Flows {
         return flows.assumed(headers, Wholes.ofColumns(headers, numbers), having(Over.COLUMNS, formulas));
     }
 
+    /** The summed columns whose headers name no flow. */
+    static List<String> plainSums(DatasetContract contract) {
+        return contract.overview().sums().stream()
+                .filter(sum -> !isNamed(contract.titleOf(sum)))
+                .toList();
+    }
+
     /** Whether the words of a line or a header say that it arises in a period. */
-    static boolean isNamed(String text) {
+    private static boolean isNamed(String text) {
         return DONE.matcher(text).matches()
                 || Stream.of(Meaning.FLOW, Meaning.INCOME, Meaning.EXPENSE)
                         .anyMatch(meaning -> Vocabulary.occursIn(meaning, text));

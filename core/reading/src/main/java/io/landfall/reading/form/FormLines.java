@@ -90,18 +90,33 @@ public final class FormLines {
                 .toList();
     }
 
-    /** The edit that declares a form. The words of a line say whether it is a level or a ratio. */
-    public static Edit declaring(List<String> by, List<String> lines) {
-        return declaring(by, lines, FormSummaries.ofLines(lines, List.of(), List.of()));
+    /**
+     * The edit that declares the lines of a contract's form. The words of a line say whether it is a level or a ratio; a sum without
+     * evidence is assumed.
+     */
+    public static Edit declaring(DatasetContract contract, List<String> lines) {
+        List<Measure.Summary> summaries = FormSummaries.ofLines(lines, List.of(), List.of());
+        Map<String, Object> form =
+                rules(TotalRules.of(contract).form().orElseThrow().by(), lines, summaries);
+        FixedForm.Assumed assumed =
+                new FixedForm.Assumed(Flows.assumedLines(lines, summaries, List.of()), Flows.plainSums(contract));
+        if (!assumed.lines().isEmpty() && !assumed.columns().isEmpty()) {
+            form.put("assumed", assumed);
+        }
+        return Edit.of("", Attribute.FIXED_FORM, form);
     }
 
     public static Edit declaring(List<String> by, List<String> lines, List<Measure.Summary> summaries) {
-        Map<String, List<String>> form = new TreeMap<>(Map.of("by", by, "lines", lines));
+        return Edit.of("", Attribute.FIXED_FORM, rules(by, lines, summaries));
+    }
+
+    private static Map<String, Object> rules(List<String> by, List<String> lines, List<Measure.Summary> summaries) {
+        Map<String, Object> form = new TreeMap<>(Map.of("by", by, "lines", lines));
         form.put("first", FormSummaries.having(Measure.Summary.FIRST, lines, summaries));
         form.put("last", FormSummaries.having(Measure.Summary.LAST, lines, summaries));
         form.put("averaged", FormSummaries.having(Measure.Summary.AVERAGED, lines, summaries));
         form.put("unsummed", FormSummaries.having(Measure.Summary.NONE, lines, summaries));
-        return Edit.of("", Attribute.FIXED_FORM, form);
+        return form;
     }
 
     /**

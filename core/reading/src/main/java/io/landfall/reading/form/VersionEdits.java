@@ -118,9 +118,9 @@ public final class VersionEdits {
                 .findFirst();
         JsonNode model = sum.isPresent()
                 ? form.deepCopy()
-                : FormLines.declaring(old.by(), List.of(added.line())).to();
+                : FormLines.declaring(before, List.of(added.line())).to();
         model.propertyStream()
-                .filter(rule -> !List.of("by", "lines", "formulas").contains(rule.getKey())
+                .filter(rule -> !List.of("by", "lines", "formulas", "assumed").contains(rule.getKey())
                         && indexOf(rule.getValue(), sum.orElse(added.line())) >= 0)
                 .forEach(rule -> addOnce(form.withArrayProperty(rule.getKey()), added.line()));
         List<String> line = List.of(added.line());
@@ -138,9 +138,8 @@ public final class VersionEdits {
     /** The summed columns in the section of a column, unless their headers name a flow. */
     private List<String> plainSums(String column) {
         FormSections sections = before.get(ContractKeys.FORM_SECTIONS);
-        return before.overview().sums().stream()
+        return Flows.plainSums(before).stream()
                 .filter(sum -> sections.ofColumn(sum).equals(sections.ofColumn(column)))
-                .filter(sum -> !Flows.isNamed(before.titleOf(sum)))
                 .toList();
     }
 

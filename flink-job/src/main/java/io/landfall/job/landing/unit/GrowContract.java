@@ -227,9 +227,8 @@ final class GrowContract {
                                     new Attributes(editor.document()), change.value(), List.of(change.subject()))),
                             editor);
                 case FORM_LINES ->
-                    edits.add(FormLines.declaring(
-                            TotalRules.of(contract).form().orElseThrow().by(),
-                            change.value().lines().toList()));
+                    edits.add(
+                            FormLines.declaring(contract, change.value().lines().toList()));
                 case PROVEN_ORDER ->
                     editor.removeItem(editor.root(), OpenTypes.PROPERTY, Question.Kind.DATE_ORDER.topic(""));
             }
