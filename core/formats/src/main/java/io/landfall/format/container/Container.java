@@ -33,6 +33,9 @@ public final class Container implements Closeable {
     /** Number of bytes that are needed to detect the kind and the format. */
     private static final int HEAD = 1_024;
 
+    /** From so many packed bytes on, an entry is unpacked in a thread of its own while its reader works. */
+    private static final long MIN_READ_AHEAD = 1 << 20;
+
     /** 128 MB, zstd's own default limit. */
     private static final int ZSTD_WINDOW_LOG = 27;
 
@@ -261,7 +264,13 @@ public final class Container implements Closeable {
                 throw FileSignature.nested(kindOf(head, length));
             }
             text.unread(head, 0, length);
-            return text;
+            if ((kind == Kind.ZIP ? members.get(entry).packed() : original.length()) < MIN_READ_AHEAD) {
+                return text;
+            }
+            ReadAhead ahead = new ReadAhead(text);
+            opened.removeIf(each -> each instanceof ReadAhead earlier && earlier.isClosed());
+            opened.add(0, ahead); // its thread must end before its channel is closed
+            return ahead;
         } catch (IOException e) {
             decoded.close();
             throw e;

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Reads a stream in another thread, some blocks ahead of its own reader. */
+/** Reads a stream in another thread, some blocks ahead of its own reader. It gets ahead gradually, since many readers want only the start. */
 final class ReadAhead extends InputStream {
 
     /** How far it reads ahead. */
@@ -23,13 +23,11 @@ final class ReadAhead extends InputStream {
     private final InputStream in;
     private final Deque<Future<ByteBuffer>> ahead = new ArrayDeque<>();
     private final ExecutorService reader = Executors.newSingleThreadExecutor(Daemons.named("read ahead"));
-    private ByteBuffer current = ByteBuffer.allocate(BLOCK).limit(0);
+    private ByteBuffer current = ByteBuffer.allocate(0);
 
     ReadAhead(InputStream in) {
         this.in = in;
-        for (int i = 0; i < BYTES / BLOCK; i++) {
-            fillLater(new byte[BLOCK]);
-        }
+        fillLater(new byte[BLOCK]);
     }
 
     private void fillLater(byte[] block) {
@@ -47,7 +45,12 @@ final class ReadAhead extends InputStream {
         if (!current.hasRemaining()) {
             ByteBuffer next = await(ahead.getFirst());
             ahead.removeFirst();
-            fillLater(current.array());
+            if (current.capacity() > 0) {
+                fillLater(current.array());
+            }
+            if (ahead.size() < BYTES / BLOCK) {
+                fillLater(new byte[BLOCK]);
+            }
             current = next;
         }
         int count = Math.min(length, current.remaining());
@@ -69,9 +72,13 @@ final class ReadAhead extends InputStream {
         }
     }
 
+    boolean isClosed() {
+        return reader.isShutdown();
+    }
+
     @Override
     public void close() throws IOException {
-        if (reader.isShutdown()) {
+        if (isClosed()) {
             return;
         }
         ahead.forEach(block -> block.cancel(false));
