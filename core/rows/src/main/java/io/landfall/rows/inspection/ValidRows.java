@@ -87,9 +87,9 @@ final class ValidRows {
                 return true;
             }
         }
-        return isLast
-                && IntStream.range(Math.max(0, batch.selected() - LAST_LABELS), batch.selected())
-                        .anyMatch(row -> RowLabels.mentionsStatistic(text(batch, row, label)));
+        return IntStream.range(Math.max(0, batch.selected() - LAST_LABELS), batch.selected())
+                .filter(row -> isLast || batch.rowNumber(batch.selectedRow(row)) > rows - LAST_LABELS)
+                .anyMatch(row -> RowLabels.mentionsStatistic(text(batch, row, label)));
     }
 
     private static List<String> labels(TypedBatch batch, int label, int most) {

@@ -78,6 +78,12 @@ public final class RowScreen {
     /** By column, rule and value. */
     private final Map<List<String>, Boolean> readable = new LastUsed<>(RejectedRow.Fault.MAX_REMEMBERED);
 
+    /** By the index of a column. */
+    private final Map<Integer, PlainTexts> plainTexts = new HashMap<>();
+
+    private final Map<Integer, PlainTexts> noTotals = new HashMap<>();
+
+    private CutValue lastValues = new CutValue();
     private long lastRow;
     private long misshapen;
 
@@ -136,6 +142,7 @@ public final class RowScreen {
     /** Starts a file with so many rows. */
     public void begin(long rows) {
         lastRow = rows;
+        lastValues = new CutValue();
         misshapen = 0;
     }
 
@@ -231,20 +238,18 @@ public final class RowScreen {
                 && (row.value().isEmpty() || !Character.isDigit(row.value().charAt(0)));
     }
 
+    /** The last rows may be in several batches. */
     private boolean mayBeCut(SliceBatch batch) {
-        if (batch.firstRow() + batch.rows() <= lastRow) {
-            return false;
-        }
-        CutValue end = new CutValue();
         char delimiter = batch.context().dialect().delimiter();
-        for (int row = Math.max(0, batch.rows() - LAST_ROWS); row < batch.rows(); row++) {
-            if (!end.mayBecomeShort()) {
+        int first = (int) Math.max(0, Math.min(batch.rows(), lastRow - LAST_ROWS + 1 - batch.firstRow()));
+        for (int row = first; row < batch.rows(); row++) {
+            if (!lastValues.mayBecomeShort()) {
                 return false;
             }
             String record = new String(batch.data(), batch.recordStart(row), batch.recordLength(row), charset);
-            end.add(record.substring(record.lastIndexOf(delimiter) + 1).strip());
+            lastValues.add(record.substring(record.lastIndexOf(delimiter) + 1).strip());
         }
-        return end.isShort();
+        return batch.firstRow() + batch.rows() > lastRow && lastValues.isShort();
     }
 
     /** Whether a record of several lines has the delimiters of several rows. */
@@ -431,21 +436,19 @@ public final class RowScreen {
                     ? columns.get(column).source().getBytes(charset).length
                     : -1;
             // A name that ends like a label, as "Town Hall" ends like "overall", may stand in thousands of rows.
-            int plainStart = 0;
-            int plainEnd = 0;
+            PlainTexts plain = (onlyTotals ? noTotals : plainTexts).computeIfAbsent(column, any -> new PlainTexts());
             for (int row : rows) {
                 int start = SliceBatch.start(slices[row]);
                 int end = start + SliceBatch.length(slices[row]);
                 if (missing[row]
                         || (end - start != headerLength && !isSuspect(data, start, end))
-                        || (plainEnd > 0 && Arrays.equals(data, start, end, data, plainStart, plainEnd))) {
+                        || plain.contains(data, start, end)) {
                     continue;
                 }
                 if (isOdd(new String(data, start, end - start, charset), columns.get(column), onlyTotals)) {
                     return row;
                 }
-                plainStart = start;
-                plainEnd = end;
+                plain.add(data, start, end);
             }
         }
         return -1;

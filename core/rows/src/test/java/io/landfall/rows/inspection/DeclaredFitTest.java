@@ -12,7 +12,10 @@ import io.landfall.reading.decision.Surroundings;
 import io.landfall.reading.landed.Inspection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Which files need no search for their layout. */
@@ -108,6 +111,32 @@ class DeclaredFitTest {
                 .isFalse();
         assertThat(fits("batch,heat\nred,310\nblue,450.75\ntan,380.15\ngrey,52"))
                 .isTrue();
+    }
+
+    @Test
+    void aShortLastNumberRaisesADoubtWhereverTheLastBatchBegins() throws IOException {
+        // 25,600 rows of 16 bytes fill a block.
+        for (int rows = 25_598; rows <= 25_602; rows++) {
+            String text = "batch,heat\n" + numbered(rows, "b%07d,%03d.25\n");
+
+            assertThat(fits(text + "grey,52.25")).as("%d whole rows", rows).isTrue();
+            assertThat(fits(text + "grey,52")).as("%d rows and a cut one", rows).isFalse();
+        }
+    }
+
+    @Test
+    void aLabelIsFoundAmongManyTextsThatOnlyLookSuspect() throws IOException {
+        String names = numbered(20_000, "(lot %d),%d\n");
+
+        assertThat(fits("batch,heat\n" + names + names.replace(",", ",1"))).isTrue();
+        assertThat(fits("batch,heat\n" + names + "Total:,7\n" + names)).isFalse();
+    }
+
+    /** Rows with their number, and with a heat that is no sum of others. */
+    private static String numbered(int rows, String format) {
+        return IntStream.range(0, rows)
+                .mapToObj(row -> String.format(Locale.ROOT, format, row, 501 + row * 37 % 400))
+                .collect(Collectors.joining());
     }
 
     private static Table table(Inspection inspection) {
