@@ -10,6 +10,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.landing.copy.AllInputs;
 import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.unit.LandUnit;
@@ -72,7 +73,8 @@ final class ProcessClaims implements AutoCloseable {
         this.hdfs = hdfs;
         this.threads = threads;
         this.progress = progress;
-        this.landing = new LandUnit(settings, hdfs, Clock.systemUTC(), new AllInputs(inbox, hdfs));
+        this.landing =
+                new LandUnit(settings, hdfs, Clock.systemUTC(), new AllInputs(inbox, hdfs), SplitHandOver.IN_ONE_RUN);
         this.sealing = new SealFiles(settings, hdfs, Clock.systemUTC(), this::keepSummary);
     }
 

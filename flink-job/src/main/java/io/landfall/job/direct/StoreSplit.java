@@ -2,6 +2,7 @@ package io.landfall.job.direct;
 
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.SplitHandOver;
+import io.landfall.job.landing.SplitHandOver.StoredAtLanding;
 import io.landfall.job.parsing.LandedFiles;
 import io.landfall.job.parsing.LandedFiles.QueuedUnit;
 import io.landfall.job.storage.SplitDone;
@@ -39,11 +40,15 @@ final class StoreSplit implements AutoCloseable {
     Stored store(QueuedUnit unit, int index) throws IOException {
         Map<String, RowLines> lines = new HashMap<>();
         Optional<SplitDone> done = Optional.empty();
-        try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), index, SplitHandOver.IN_MEMORY)) {
+        try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), index, SplitHandOver.IN_ONE_RUN)) {
             while (done.isEmpty()) {
                 SliceBatch batch = LandedFiles.next(unit.unit(), batches);
-                lines.computeIfAbsent(batch.context().file().file().key(), any -> new RowLines())
-                        .add(batch);
+                if (batch.context().stored().orElse(null) instanceof StoredAtLanding stored) {
+                    lines.putAll(stored.lines());
+                } else {
+                    lines.computeIfAbsent(batch.context().file().file().key(), any -> new RowLines())
+                            .add(batch);
+                }
                 done = splits.write(new Preprocessing().apply(validation.validate(batch)));
                 landed.pool().giveBack(batch);
             }

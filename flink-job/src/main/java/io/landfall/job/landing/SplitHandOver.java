@@ -1,10 +1,13 @@
 package io.landfall.job.landing;
 
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.rows.export.RowLines;
 import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.key.SplitKeys;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.parsing.RangeContext;
 import io.landfall.rows.storage.FileResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,20 +24,28 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("ImmutableEnumChecker")
 public enum SplitHandOver {
     /** A split waits for a minute in the memory of this process, for one reader. */
-    IN_MEMORY(64),
+    IN_MEMORY(64, Duration.ofMinutes(1)),
+    /** For a run without Flink, which lands all its units before it takes the first split. */
+    IN_ONE_RUN(Integer.MAX_VALUE, Duration.ofHours(1)),
 
     /** Has no room, so landing stores no rows. */
-    NONE(0);
-
-    private static final int MAX_SECONDS = 60;
+    NONE(0, Duration.ZERO);
 
     private final int maxWaiting;
+    private final Duration timeout;
     private final Map<Place, StoredAtLanding> waiting = new ConcurrentHashMap<>();
 
-    /** The result of a split whose parts landing has published. */
-    public record StoredAtLanding(List<FileResult> files) implements RangeContext.Stored {
+    /**
+     * The result of a split whose parts landing has published.
+     *
+     * @param keys its keys, if its file has further splits
+     * @param lines those of its rows, by the keys of their files
+     */
+    public record StoredAtLanding(List<FileResult> files, Optional<SplitKeys> keys, Map<String, RowLines> lines)
+            implements RangeContext.Stored {
         public StoredAtLanding {
             files = List.copyOf(files);
+            lines = Map.copyOf(lines);
         }
     }
 
@@ -44,7 +55,8 @@ public enum SplitHandOver {
         }
     }
 
-    SplitHandOver(int maxWaiting) {
+    SplitHandOver(int maxWaiting, Duration timeout) {
+        this.timeout = timeout;
         this.maxWaiting = maxWaiting;
     }
 
@@ -57,7 +69,7 @@ public enum SplitHandOver {
     public void offer(Hdfs hdfs, Manifest manifest, int split, StoredAtLanding result) {
         Place place = new Place(hdfs, manifest, split);
         waiting.put(place, result);
-        CompletableFuture.delayedExecutor(MAX_SECONDS, TimeUnit.SECONDS, Runnable::run)
+        CompletableFuture.delayedExecutor(timeout.toSeconds(), TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> waiting.remove(place));
     }
 

@@ -35,7 +35,7 @@ public final class StoreSplits {
             open = null;
         }
         if (range.stored().orElse(null) instanceof StoredAtLanding stored) {
-            return Optional.of(done(range, stored.files()));
+            return Optional.of(done(range, stored.files()).with(stored.files(), stored.keys()));
         }
         if (range.empty()) {
             return Optional.of(done(range, List.of()));

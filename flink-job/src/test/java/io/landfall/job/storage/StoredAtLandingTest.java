@@ -102,6 +102,30 @@ class StoredAtLandingTest {
     }
 
     @Test
+    void aFileOfSeveralRangesIsNotReadAgainAndHandsOnItsKeys() throws IOException {
+        rangeBytes = 1 << 20;
+
+        Outcome outcome = compare(rows("A", 11_000) + "A-7,east,again,5\n");
+
+        assertThat(outcome.manifest().splits()).hasSize(3);
+        assertThat(outcome.storedAtLanding()).isEqualTo(3);
+        assertThat(outcome.results()).allMatch(result -> result.contains("\"keys\":{"));
+    }
+
+    @Test
+    void aSecondHeaderInALaterRangeIsFound() throws IOException {
+        rangeBytes = 1 << 20;
+
+        Outcome outcome = compare(rows("A", 7_000) + rows("B", 4_000));
+
+        assertThat(outcome.storedAtLanding()).isZero();
+        assertThat(outcome.manifest().ranges().stream()
+                        .mapToLong(range -> range.range().rows())
+                        .sum())
+                .isEqualTo(11_000);
+    }
+
+    @Test
     void aTotalAtTheEndDiscardsWhatWasStored() throws IOException {
         assertThat(compare(LARGE + TOTAL).storedAtLanding()).isZero();
     }

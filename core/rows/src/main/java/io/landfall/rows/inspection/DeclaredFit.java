@@ -12,6 +12,7 @@ import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.decision.Surroundings;
@@ -45,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class DeclaredFit {
     /** Records of formats other than text that are looked at. Their names are all known by then. */
     private static final long MAX_RECORDS = 500_000;
+
+    /** More than a batch has. */
+    private static final long MIN_RANGE_BYTES = 1 << 20;
 
     /** Compiling the rules costs more than checking a small file. */
     private static final Queue<DeclaredFit> IDLE = new ArrayBlockingQueue<>(8);
@@ -97,9 +101,12 @@ final class DeclaredFit {
             return Optional.empty();
         }
         Inspection laidOut = found.get();
-        LandedFile file = Previews.anonymous(original, laidOut);
+        // Some doubts depend on the first batch, which a short range would cut.
+        RecordRange first = declared.ranges().get(0);
+        LandedFile file = declared.entries().size() == 1 && first.end() - first.start() >= MIN_RANGE_BYTES
+                ? Previews.anonymous(original, laidOut, declared.ranges())
+                : Previews.anonymous(original, laidOut);
         LayoutProof proof = new LayoutProof(contract, file, new PathOrder(contract, around.named()));
-        // Other ranges give other batches, and some doubts depend on the last one.
         if (file.ranges().equals(declared.ranges()) && postponed.test(proof)) {
             return Optional.of(laidOut);
         }

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class ScanInPassing implements Witness {
     /** Longer texts get their layout from head and tail. */
-    static final long LARGE_BYTES = 64L << 20;
+    public static final long LARGE_BYTES = 64L << 20;
 
     private final DatasetContract contract;
     private final RecordScanner scanner;

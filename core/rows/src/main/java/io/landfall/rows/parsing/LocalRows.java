@@ -12,6 +12,7 @@ import io.landfall.rows.manifest.Corrections;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.function.Consumer;
@@ -76,6 +77,27 @@ public final class LocalRows {
         }
     }
 
+    /** The same for the ranges that a split has of the file, with the contexts that its {@link SplitReader} would give. */
+    public static void readWhile(
+            UnitSplit split,
+            LandedFile file,
+            List<RecordRange> ranges,
+            DatasetContract contract,
+            Original original,
+            BatchPool pool,
+            Predicate<SliceBatch> taker)
+            throws IOException {
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            for (RecordRange range : ranges) {
+                RangeContext context =
+                        RangeContext.of(split, file, range, contract, range.equals(ranges.get(ranges.size() - 1)));
+                if (!read(context, container, Corrections.NONE, pool, taker)) {
+                    return;
+                }
+            }
+        }
+    }
+
     /** The same for some ranges, from a container that stays open. */
     public static void readWhile(
             LandedFile file,
@@ -103,18 +125,32 @@ public final class LocalRows {
             }
             RangeContext context = RangeContext.of(
                     split, file, range, contract, range.index() == file.ranges().size() - 1);
-            try (BatchReader reader = NameColumns.of(
-                    CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
-                boolean more = true;
-                while (more) {
-                    SliceBatch batch = reader.next();
-                    if (!taker.test(batch)) {
-                        return;
-                    }
-                    more = !batch.isLast();
-                    pool.giveBack(batch);
-                }
+            if (!read(context, container, corrections, pool, taker)) {
+                return;
             }
+        }
+    }
+
+    /** Returns whether more batches are wanted. */
+    private static boolean read(
+            RangeContext context,
+            Container container,
+            Corrections corrections,
+            BatchPool pool,
+            Predicate<SliceBatch> taker)
+            throws IOException {
+        try (BatchReader reader = NameColumns.of(
+                CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
+            boolean more = true;
+            while (more) {
+                SliceBatch batch = reader.next();
+                if (!taker.test(batch)) {
+                    return false;
+                }
+                more = !batch.isLast();
+                pool.giveBack(batch);
+            }
+            return true;
         }
     }
 

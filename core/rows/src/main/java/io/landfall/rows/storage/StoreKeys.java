@@ -1,5 +1,6 @@
 package io.landfall.rows.storage;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.Layout;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.key.KeyFile;
@@ -20,18 +21,22 @@ public final class StoreKeys {
         if (batch.keys().isEmpty()) {
             return Optional.empty();
         }
-        UnitSplit split = batch.context().split();
-        try (SeenKeys seen = batch.keys().get()) {
+        return Optional.of(
+                of(batch.keys().get(), batch.context().split(), batch.context().contract(), writes));
+    }
+
+    /** The same for keys that were kept. */
+    public static SplitKeys of(SeenKeys seen, UnitSplit split, DatasetContract contract, WriteBehind writes)
+            throws IOException {
+        try (seen) {
             List<KeyFile> files = new ArrayList<>();
-            for (int key = 0;
-                    key < batch.context().contract().fileRules().keys().size();
-                    key++) {
+            for (int key = 0; key < contract.fileRules().keys().size(); key++) {
                 WriteBehind.PendingFile out =
                         writes.create(Layout.keys(split.unit(), split.date(), split.index(), key));
                 files.add(seen.write(key, out.path(), out));
                 out.publish();
             }
-            return Optional.of(seen.written(files));
+            return seen.written(files);
         }
     }
 }

@@ -23,6 +23,7 @@ import io.landfall.rows.hdfs.Hashes;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.HdfsOutput;
 import io.landfall.rows.inspection.ScanInPassing;
+import io.landfall.rows.inspection.Witness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -85,33 +86,50 @@ public final class CopyFiles {
         if (claim.reprocess().isPresent()) {
             return again(claim.files().get(0), claim.reprocess().get());
         }
-        return claim.unit().isOfMany() ? together(claim, contract, folder, proofs) : alone(claim, contract, folder);
+        return claim.unit().isOfMany()
+                ? together(claim, contract, folder, proofs)
+                : alone(claim, contract, folder, proofs);
     }
 
-    private RawCopies alone(Claim claim, DatasetContract contract, String folder) throws IOException {
+    private record Seen(ScanInPassing scan, KeptBytes kept) implements Witness {
+        @Override
+        public void see(byte[] block, int length) {
+            scan.see(block, length);
+            kept.see(block, length);
+        }
+    }
+
+    private RawCopies alone(Claim claim, DatasetContract contract, String folder, OpenProofs proofs)
+            throws IOException {
         ClaimedFile file = claim.files().get(0);
         RawCopy place = RawCopy.single(folder);
         boolean md5 = file.checksum().filter(sum -> sum.startsWith("md5:")).isPresent();
-        Optional<CopyFile.Copy<ScanInPassing>> made;
+        KeptBytes kept = proofs.room(file);
+        Optional<CopyFile.Copy<Seen>> made;
         try {
             Optional<EarlyCopy> early =
-                    md5 ? Optional.empty() : EarlyCopy.take(hdfs, inputs, claim.contract(), input(file));
+                    md5 ? Optional.empty() : EarlyCopy.take(hdfs, inputs, claim.contract(), input(file), kept);
             if (early.isPresent()) {
+                proofs.keep(file.file(), kept);
                 return adopt(early.get(), claim, folder);
             }
             made = copy.copy(
                     input(file),
                     md5,
                     place.path(),
-                    () -> new ScanInPassing(contract, rangeBytes, file.bytes(), claim.answersFor(file)));
+                    () -> new Seen(
+                            new ScanInPassing(contract, rangeBytes, file.bytes(), claim.answersFor(file)),
+                            kept.restart()));
         } catch (InaccessibleException e) {
             return nothing(CopiedFile.refused(file, e.reason(), e.coded()));
         }
         if (made.isEmpty()) {
             return nothing(CopiedFile.refused(file, "changed", CHANGED));
         }
-        CopyFile.Copy<ScanInPassing> copied = made.get();
-        return unnamed(seen(file, copied.sha256(), copied.md5(), copied.witness()), copied.temporary(), folder);
+        CopyFile.Copy<Seen> copied = made.get();
+        proofs.keep(file.file(), kept);
+        return unnamed(
+                seen(file, copied.sha256(), copied.md5(), copied.witness().scan()), copied.temporary(), folder);
     }
 
     private RawCopies adopt(EarlyCopy early, Claim claim, String folder) throws IOException {

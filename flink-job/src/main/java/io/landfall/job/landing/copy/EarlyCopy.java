@@ -42,7 +42,7 @@ record EarlyCopy(String path, String sha256, long crc, Map<String, String> answe
     }
 
     /** Takes the copy of a settled file, and waits until it is made. Empty if there is none, or if the file has other bytes by now. */
-    static Optional<EarlyCopy> take(Hdfs hdfs, Inputs inputs, String contract, Input input)
+    static Optional<EarlyCopy> take(Hdfs hdfs, Inputs inputs, String contract, Input input, KeptBytes kept)
             throws IOException, InaccessibleException {
         Offer offer = OFFERS.remove(new Key(hdfs.root(), contract, input));
         if (offer == null) {
@@ -54,7 +54,7 @@ record EarlyCopy(String path, String sha256, long crc, Map<String, String> answe
         OptionalLong crc = OptionalLong.empty();
         Optional<EarlyCopy> copy;
         try {
-            crc = inputs.patiently(input, () -> crc(inputs, input));
+            crc = inputs.patiently(input, () -> crc(inputs, input, kept.restart()));
         } finally {
             copy = offer.copy().join();
             if (copy.isPresent() && !crc.equals(OptionalLong.of(copy.get().crc()))) {
@@ -65,7 +65,8 @@ record EarlyCopy(String path, String sha256, long crc, Map<String, String> answe
         return copy;
     }
 
-    private static OptionalLong crc(Inputs inputs, Input input) throws IOException, InaccessibleException {
+    private static OptionalLong crc(Inputs inputs, Input input, KeptBytes kept)
+            throws IOException, InaccessibleException {
         CRC32C crc = new CRC32C();
         byte[] block = new byte[BLOCK_BYTES];
         long total = 0;
@@ -74,6 +75,7 @@ record EarlyCopy(String path, String sha256, long crc, Map<String, String> answe
                     length > 0 && total <= input.bytes();
                     length = CopyFile.read(in, block)) {
                 crc.update(block, 0, length);
+                kept.see(block, length);
                 total += length;
             }
         }

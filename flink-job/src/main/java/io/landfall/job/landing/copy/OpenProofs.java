@@ -2,6 +2,7 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.format.source.Original;
+import io.landfall.job.landing.ClaimedFile;
 import io.landfall.reading.landed.Inspection;
 import io.landfall.rows.inspection.InspectContent;
 import io.landfall.rows.inspection.LayoutProof;
@@ -27,6 +28,21 @@ public final class OpenProofs {
     /** For a caller that proves each file, or inspects it again. */
     public static OpenProofs postponed() {
         return new OpenProofs(true);
+    }
+
+    /** Room for the bytes of a file that will be proven. */
+    KeptBytes room(ClaimedFile file) {
+        return new KeptBytes(postpones ? file.bytes() : 0);
+    }
+
+    /** Takes the bytes of a complete copy. */
+    void keep(FileRef file, KeptBytes bytes) {
+        bytes.content().ifPresent(content -> originals.put(file, content));
+    }
+
+    /** The content of a file, if it is at hand. */
+    public Optional<Original> kept(FileRef file) {
+        return Optional.ofNullable(originals.get(file));
     }
 
     Inspection inspect(FileRef file, InspectContent content, Original original) throws IOException {

@@ -148,7 +148,8 @@ final class ExamineFile {
     private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw, OpenProofs proofs)
             throws IOException {
         Original original = new HashedOriginal(
-                hdfs.original(raw, file.claimed().bytes()),
+                proofs.kept(file.file())
+                        .orElseGet(() -> hdfs.original(raw, file.claimed().bytes())),
                 file.sha256(),
                 claim.reprocess().isEmpty());
         if (!claim.keepsLayout()) {

@@ -98,7 +98,8 @@ public final class LandUnit {
         this(settings, hdfs, clock, inputs, SplitHandOver.NONE);
     }
 
-    private LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs, SplitHandOver handOver) {
+    /** The same, and stores the rows that it validates. */
+    public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs, SplitHandOver handOver) {
         this.handOver = handOver;
         this.inputs = inputs;
         this.rangeBytes = settings.rangeBytes();

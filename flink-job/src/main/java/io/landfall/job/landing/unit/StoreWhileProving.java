@@ -14,11 +14,16 @@ import io.landfall.job.landing.unit.ExamineUnit.Examined;
 import io.landfall.reading.landed.LandedFile;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.inspection.LayoutProof;
+import io.landfall.rows.inspection.ScanInPassing;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.parsing.UnitSplit;
+import io.landfall.rows.validation.RowScreen;
 import io.landfall.rows.validation.RuleScreen;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -46,8 +52,17 @@ final class StoreWhileProving implements AutoCloseable {
     private static final long HEAP_PER_UNIT = 256L << 20;
     static final int MAX_UNITS = (int) Math.min(64, Runtime.getRuntime().maxMemory() / HEAP_PER_UNIT);
 
-    /** {@link LandUnit} limits the units of many. */
-    private static final Semaphore SINGLE_FILES = new Semaphore(MAX_UNITS);
+    /** The megabytes that single files may hold together. {@link LandUnit} limits the units of many. */
+    private static final int MAX_MEGABYTES =
+            (int) Math.min(Integer.MAX_VALUE, (Runtime.getRuntime().maxMemory() / 3) >> 20);
+
+    private static final Semaphore MEGABYTES = new Semaphore(MAX_MEGABYTES, true);
+
+    /** What a file needs beside its bytes and its row groups. */
+    private static final int MEGABYTES_OF_BUFFERS = 16;
+
+    /** The files that hold the memory mostly keep the cores busy. After this time, they rather wait for a slow mount. */
+    private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int THREADS = 4;
 
@@ -56,7 +71,7 @@ final class StoreWhileProving implements AutoCloseable {
     private final DatasetContract contract;
     private final long rangeBytes;
     private final SplitHandOver handOver;
-    private final boolean isActive;
+    private final int megabytes;
     private final OpenProofs proofs;
     private final FindSender inFull;
     private final List<ProvingSplit> splits = new ArrayList<>();
@@ -72,15 +87,30 @@ final class StoreWhileProving implements AutoCloseable {
         this.handOver = handOver;
         this.inFull = new FindSender(hdfs, claim, contract, rangeBytes);
         long bytes = claim.files().stream().mapToLong(ClaimedFile::bytes).sum();
-        this.isActive = handOver.hasRoom()
+        boolean mayPay = handOver.hasRoom()
                 && bytes >= MIN_BYTES
-                && (claim.unit().isOfMany() || bytes <= rangeBytes)
+                && (claim.unit().isOfMany() || bytes <= Math.min(ScanInPassing.LARGE_BYTES, MAX_SPLITS * rangeBytes))
                 && claim.reprocess().isEmpty()
+                && !contract.readsOnlyDeclared()
                 && !contract.senders().haveMarks()
                 && LayoutProof.canUseStoredRows(contract)
-                && !hdfs.exists(Layout.pause(claim.about()))
-                && (claim.unit().isOfMany() ? MAX_UNITS > 1 : SINGLE_FILES.tryAcquire());
+                && !hdfs.exists(Layout.pause(claim.about()));
+        this.megabytes = mayPay && !claim.unit().isOfMany() ? reserve(bytes) : 0;
+        boolean isActive = claim.unit().isOfMany() ? mayPay && MAX_UNITS > 1 : megabytes > 0;
         this.proofs = isActive ? OpenProofs.postponed() : OpenProofs.NONE;
+    }
+
+    /** Returns the megabytes that a single file has got, or 0. Its row groups are rarely larger than its text. */
+    private static int reserve(long bytes) throws InterruptedIOException {
+        int wanted = (int) ((2 * bytes) >> 20) + MEGABYTES_OF_BUFFERS;
+        try {
+            return wanted <= MAX_MEGABYTES && MEGABYTES.tryAcquire(wanted, MEMORY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    ? wanted
+                    : 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the job ended while a file waited for memory");
+        }
     }
 
     OpenProofs proofs() {
@@ -132,25 +162,51 @@ final class StoreWhileProving implements AutoCloseable {
         List<LandedFile> files = readable(examined);
         List<Manifest.FileRange> ranges = ProvingSplit.ranges(files);
         List<Manifest.Split> plan = PlanSplits.of(files, rangeBytes, contract, false);
-        List<Callable<ProvingSplit>> work = new ArrayList<>();
+        List<Callable<Boolean>> work = new ArrayList<>();
+        int from = 0;
         for (int index = 0; index < Math.min(plan.size(), MAX_SPLITS); index++) {
-            Manifest.Split planned = plan.get(index);
-            List<LandedFile> own = ranges.subList(planned.from(), planned.to()).stream()
-                    .map(Manifest.FileRange::file)
-                    .toList();
-            if (own.stream().allMatch(file -> file.ranges().size() == 1)
-                    && own.stream().anyMatch(file -> proofs.of(file.file()).isPresent())) {
-                UnitSplit place = new UnitSplit(
-                        claim.unit(), claim.date(), index, plan.size(), own.size() > 1, RuleScreen.needsSql(contract));
-                ProvingSplit split = new ProvingSplit(hdfs, place, contract, proofs);
-                splits.add(split);
-                work.add(() -> {
-                    split.store(own, fallback);
-                    return split;
-                });
+            int end = plan.get(index).to();
+            if (end < ranges.size() && ranges.get(end).range().index() > 0) {
+                continue; // its last file goes on in the next split
             }
+            if (ranges.subList(plan.get(from).from(), end).stream()
+                    .anyMatch(range -> proofs.of(range.file().file()).isPresent())) {
+                work.add(inTurn(plan, from, index, ranges, fallback));
+            }
+            from = index + 1;
         }
         inParallel(work);
+    }
+
+    /** A proof sees the rows of its file in order, so the splits of one file are stored one after the other. */
+    private Callable<Boolean> inTurn(
+            List<Manifest.Split> plan,
+            int first,
+            int last,
+            List<Manifest.FileRange> ranges,
+            ProvingSplit.Fallback fallback) {
+        Map<String, RowScreen> screens = new HashMap<>();
+        List<ProvingSplit> own = new ArrayList<>();
+        for (int index = first; index <= last; index++) {
+            List<Manifest.FileRange> read =
+                    ranges.subList(plan.get(index).from(), plan.get(index).to());
+            boolean isOfMany = !read.get(0)
+                    .file()
+                    .file()
+                    .equals(read.get(read.size() - 1).file().file());
+            UnitSplit place = new UnitSplit(
+                    claim.unit(), claim.date(), index, plan.size(), isOfMany, RuleScreen.needsSql(contract));
+            own.add(new ProvingSplit(hdfs, place, read, contract, proofs, screens));
+        }
+        splits.addAll(own);
+        return () -> {
+            for (ProvingSplit split : own) {
+                if (!split.store(fallback)) {
+                    return false;
+                }
+            }
+            return true;
+        };
     }
 
     /**
@@ -206,9 +262,7 @@ final class StoreWhileProving implements AutoCloseable {
         try {
             splits.forEach(ProvingSplit::close);
         } finally {
-            if (isActive && !claim.unit().isOfMany()) {
-                SINGLE_FILES.release();
-            }
+            MEGABYTES.release(megabytes);
         }
     }
 }

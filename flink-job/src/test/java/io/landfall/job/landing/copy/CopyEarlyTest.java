@@ -109,6 +109,6 @@ class CopyEarlyTest {
     }
 
     private Optional<EarlyCopy> take() throws Exception {
-        return EarlyCopy.take(hdfs, new InboxReader(inbox.toString()), SHA256, INPUT);
+        return EarlyCopy.take(hdfs, new InboxReader(inbox.toString()), SHA256, INPUT, new KeptBytes(0));
     }
 }
