@@ -74,6 +74,25 @@ class ContainerTest {
     }
 
     @Test
+    void unpacksALargeFileAheadOfItsReader() throws IOException {
+        byte[] noise = new byte[6_000_001];
+        new Random(5).nextBytes(noise);
+        byte[] packed = PackedBytes.gzip(noise);
+
+        assertThat(Arrays.mismatch(read(packed), noise)).isEqualTo(-1);
+        assertThatThrownBy(() -> read(Arrays.copyOf(packed, 5_000_000)))
+                .isInstanceOfSatisfying(
+                        UnreadableFileException.class,
+                        e -> assertThat(e.reason()).isEqualTo("truncated"));
+
+        MemoryOriginal original = new MemoryOriginal(packed);
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            assertThat(container.open(0).readNBytes(3)).isEqualTo(Arrays.copyOf(noise, 3));
+        }
+        assertThat(original.opened()).as("with an entry that was left open").hasValue(0);
+    }
+
+    @Test
     void readsAllMembersFramesAndStreams() throws IOException {
         byte[] other = "the rest".getBytes(StandardCharsets.UTF_8);
         byte[] both = Arrays.copyOf(TEXT, TEXT.length + other.length);
