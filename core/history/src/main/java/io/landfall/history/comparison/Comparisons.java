@@ -62,7 +62,7 @@ final class Comparisons {
                         .ifPresentOrElse(shared -> results.put(other.id(), shared), () -> open.add(other));
             }
         }
-        List<Version> ordered = probe(version, blocks.byPart(open), by);
+        List<Version> ordered = probe(version, blocks.byPart(withinBounds(version, open, by)), by);
         List<Shared> fresh = ordered.isEmpty()
                 ? List.of()
                 : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
@@ -88,6 +88,22 @@ final class Comparisons {
                 && blocks.damage(other.stored()).isEmpty();
     }
 
+    /** Leaves out the others whose texts in some column are all below or all above those of the version. */
+    private List<Version> withinBounds(Version version, List<Version> others, By by) throws IOException {
+        List<String> columns = switch (by) {
+            case KEY -> List.of();
+            case VALUES -> shape.compared();
+            case LABELS -> shape.labels();
+        };
+        List<Version> left = new ArrayList<>();
+        for (Version other : others) {
+            if (!blocks.differIn(columns, version.stored(), other.stored())) {
+                left.add(other);
+            }
+        }
+        return left;
+    }
+
     /** Leaves out the others that differ in a few columns, so that their further columns need not be read. */
     private List<Version> probe(Version version, List<Version> others, By by) throws IOException {
         List<String> columns = probed(by);
@@ -96,8 +112,10 @@ final class Comparisons {
         }
         Function<Block, RowHashes> hashes = block -> shape.hashes(block, columns);
         List<Paired> pairs = join.pair(
-                side(version, RowSet.ALL, hashes),
-                others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
+                near(version, others, by, hashes),
+                others.stream()
+                        .map(other -> near(other, List.of(version), by, hashes))
+                        .toList(),
                 true);
         List<Version> left = new ArrayList<>();
         for (int i = 0; i < others.size(); i++) {
@@ -145,8 +163,10 @@ final class Comparisons {
     private List<Shared> compare(Version version, List<Version> others, By by) throws IOException {
         Function<Block, RowHashes> hashes = block -> shape.hashes(block, by);
         List<Paired> pairs = join.pair(
-                side(version, RowSet.ALL, hashes),
-                others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
+                near(version, others, by, hashes),
+                others.stream()
+                        .map(other -> near(other, List.of(version), by, hashes))
+                        .toList(),
                 by == By.VALUES);
         List<RowSet> theirs =
                 pairs.stream().map(paired -> paired.theirs().rows()).toList();
@@ -330,6 +350,30 @@ final class Comparisons {
                 .stream()
                 .mapToObj(others::get)
                 .toList();
+    }
+
+    /** The rows of a version that may have pairs in the others, by their times. Exports mostly share only some days. */
+    private Side near(Version version, List<Version> others, By by, Function<Block, RowHashes> hashes) {
+        Optional<RowSummary> own = blocks.knownSummary(version.stored());
+        List<RowSummary> theirs = others.stream()
+                .flatMap(other -> blocks.knownSummary(other.stored()).stream())
+                .toList();
+        if (!shape.pairsShareTime(by)
+                || version.stored().rows() < StoredBlocks.MIN_LARGE_ROWS
+                || own.isEmpty()
+                || theirs.size() < others.size()) {
+            return side(version, RowSet.ALL, hashes);
+        }
+        TimeWindow window = TimeWindow.around(
+                theirs.stream().flatMap(summary -> summary.months().stream()).toList());
+        return new Side(
+                window.rowsOf(own.get().months()),
+                consumer -> blocks.each(version.stored(), block -> {
+                    Block some = block.where(window.in(shape, block));
+                    if (some.size() > 0) {
+                        consumer.accept(hashes.apply(some), some.rowNumbers());
+                    }
+                }));
     }
 
     private Side side(Version version, RowSet rows, Function<Block, RowHashes> hashes) {

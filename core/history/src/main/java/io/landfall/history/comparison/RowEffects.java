@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -129,7 +130,7 @@ final class RowEffects {
 
     private void pair(Slices slices, Rows old, Rows now) throws IOException {
         Function<Block, RowHashes> values = block -> shape.addValues(block, new RowHashes(block.size()), true);
-        Paired equal = join.pair(old.side(values), now.side(values), true);
+        Paired equal = join.pair(old.side(values, now.window()), now.side(values, old.window()), true);
         old.open.andNot(equal.mine().bits());
         now.open.andNot(equal.theirs().bits());
         slices.count(old.group, old.months(), false);
@@ -140,7 +141,7 @@ final class RowEffects {
         boolean hasKey = !shape.rules().key().isEmpty();
         if (hasKey || shape.labelsIdentify()) {
             Function<Block, RowHashes> identity = block -> shape.hashes(block, hasKey ? By.KEY : By.LABELS);
-            Paired changed = join.pair(old.side(identity), now.side(identity), true);
+            Paired changed = join.pair(old.side(identity, TimeWindow.ALL), now.side(identity, TimeWindow.ALL), true);
             BitSet unequal = (BitSet) now.open.clone();
             now.open.and(changed.theirs().bits());
             now.months()
@@ -178,6 +179,9 @@ final class RowEffects {
         /** Those that are still looked at. */
         private final BitSet open = new BitSet();
 
+        /** Of all rows that were open at first. */
+        private final List<RowSummary.Month> allMonths = new ArrayList<>();
+
         Rows(Group group, List<Selection> selections, boolean begins) {
             this.group = group;
             this.selections = new ArrayList<>(selections);
@@ -197,6 +201,7 @@ final class RowEffects {
                 if (isUnpaired || isDamaged) {
                     slices.count(group, months, begins);
                 } else {
+                    allMonths.addAll(months);
                     rows += months.stream().mapToLong(RowSummary.Month::rows).sum();
                 }
             }
@@ -220,33 +225,47 @@ final class RowEffects {
             return sums.result();
         }
 
-        private void each(BiConsumer<Block, long[]> consumer) throws IOException {
+        /** The times of the rows that may be equal to these. */
+        TimeWindow window() {
+            return shape.pairsShareTime(By.VALUES) ? TimeWindow.around(allMonths) : TimeWindow.ALL;
+        }
+
+        private void each(TimeWindow window, BiConsumer<Block, long[]> consumer) throws IOException {
             AtomicInteger seen = new AtomicInteger();
             for (int i = 0; i < selections.size() && seen.get() < open.length(); i++) {
                 blocks.each(
                         selections.get(i).version().stored(), selections.get(i).rows(), block -> {
                             int first = seen.getAndAdd(block.size());
-                            int[] rows = open.get(first, first + block.size()).stream()
-                                    .toArray();
+                            int[] rows = openRows(block, first, window);
                             if (rows.length > 0) {
-                                consumer.accept(
-                                        block.select(rows),
-                                        Arrays.stream(rows)
-                                                .mapToLong(row -> (long) first + row)
-                                                .toArray());
+                                long[] positions = new long[rows.length];
+                                Arrays.setAll(positions, n -> (long) first + rows[n]);
+                                consumer.accept(block.select(rows), positions);
                             }
                         });
             }
+        }
+
+        private int[] openRows(Block block, int first, TimeWindow window) {
+            BitSet own = open.get(first, first + block.size());
+            IntPredicate isNear = own.isEmpty() ? row -> false : window.in(shape, block);
+            int[] rows = new int[own.cardinality()];
+            int count = 0;
+            for (int row = own.nextSetBit(0); row >= 0; row = own.nextSetBit(row + 1)) {
+                rows[count] = row;
+                count += isNear.test(row) ? 1 : 0;
+            }
+            return Arrays.copyOf(rows, count);
         }
 
         private int[] monthOfEach(Block block) {
             return group.day().isPresent() ? new int[block.size()] : Micros.months(shape.times(block));
         }
 
-        HashJoin.Side side(Function<Block, RowHashes> hash) {
+        HashJoin.Side side(Function<Block, RowHashes> hash, TimeWindow window) {
             return new HashJoin.Side(
-                    open.cardinality(),
-                    consumer -> each((block, positions) -> {
+                    Math.min(open.cardinality(), window.rowsOf(allMonths)),
+                    consumer -> each(window, (block, positions) -> {
                         RowHashes hashes = hash.apply(block);
                         int[] months = monthOfEach(block);
                         for (int row = 0; row < months.length; row++) {
@@ -258,13 +277,13 @@ final class RowEffects {
 
         List<RowSummary.Month> months() throws IOException {
             MonthSums months = new MonthSums(shape, List.of());
-            each((block, positions) -> months.add(block));
+            each(TimeWindow.ALL, (block, positions) -> months.add(block));
             return months.result();
         }
 
         Map<Integer, List<int[]>> values() throws IOException {
             Map<Integer, List<int[]>> byMonth = new HashMap<>();
-            each((block, positions) -> {
+            each(TimeWindow.ALL, (block, positions) -> {
                 List<long[]> columns = shape.compared().stream()
                         .map(name -> shape.likeness(block, name))
                         .toList();

@@ -11,6 +11,7 @@ import io.landfall.reading.check.FormCells;
 import io.landfall.rows.hdfs.BlockMissingException;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.stored.Block;
+import io.landfall.rows.stored.CellType;
 import io.landfall.rows.stored.DamagedPartException;
 import io.landfall.rows.stored.Edges;
 import io.landfall.rows.stored.PartReader;
@@ -19,6 +20,7 @@ import io.landfall.rows.stored.RowShape;
 import io.landfall.rows.stored.RowSummary;
 import io.landfall.rows.stored.SelectedRows;
 import io.landfall.rows.stored.SummariseRows;
+import io.landfall.rows.stored.TextBounds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -42,6 +44,12 @@ final class StoredBlocks {
 
     private static final int BYTES_PER_ENTRY = 400;
 
+    /** What a decoded value takes, about. */
+    private static final int BYTES_PER_CELL = 12;
+
+    /** Fewer rows are read rather than ruled out, and never without the other rows of their part. */
+    static final long MIN_LARGE_ROWS = 5_000;
+
     /** Reading so few rows again costs less than a summary of each small file costs the garbage collector. */
     private static final long MAX_REREAD_ROWS = 10_000;
 
@@ -54,6 +62,7 @@ final class StoredBlocks {
     private final Recent<String, Map<String, List<Block>>> decoded;
     private final SelectedRows selected;
     private final Recent<String, Edges> edges;
+    private final Recent<String, Map<String, TextBounds>> textBounds;
     /** The keys of the damage that is a missing block, and the parts that have one. Each attempt to read such a part takes seconds. */
     private final Set<String> lost = new HashSet<>();
 
@@ -74,6 +83,7 @@ final class StoredBlocks {
         this.shape = shape;
         this.units = new Recent<>(memory / 4);
         this.edges = new Recent<>(memory / 16);
+        this.textBounds = new Recent<>(memory / 16);
         this.decoded = new Recent<>(memory);
         this.selected = new SelectedRows(memory / 2);
     }
@@ -96,6 +106,49 @@ final class StoredBlocks {
                 .orElse(false);
     }
 
+    /** Whether the footers of two large generations show that one of these columns has no text in both, as with numbers of orders. */
+    boolean differIn(List<String> columns, Stored one, Stored other) throws IOException {
+        List<String> texts = columns.stream()
+                .filter(name -> shape.type(name).kind() == CellType.Kind.TEXT)
+                .toList();
+        if (texts.isEmpty() || Math.min(one.rows(), other.rows()) < MIN_LARGE_ROWS) {
+            return false;
+        }
+        Map<String, TextBounds> mine = textBounds(one);
+        Map<String, TextBounds> theirs = textBounds(other);
+        return texts.stream().anyMatch(name -> {
+            TextBounds own = mine.get(name);
+            TextBounds rival = theirs.get(name);
+            return own != null && rival != null && !own.overlaps(rival);
+        });
+    }
+
+    private Map<String, TextBounds> textBounds(Stored stored) throws IOException {
+        Optional<Map<String, TextBounds>> known = textBounds.get(stored.file().key());
+        if (known.isPresent()) {
+            return known.get();
+        }
+        List<Map<String, TextBounds>> ofParts = new ArrayList<>();
+        eachPart(stored, part -> {
+            try (PartReader reader = new PartReader(hdfs, part.path())) {
+                ofParts.add(reader.textBounds());
+            }
+        });
+        if (damage(stored).isPresent()) {
+            return Map.of();
+        }
+        Map<String, TextBounds> all = new HashMap<>();
+        ofParts.forEach(part -> part.forEach((name, bounds) -> all.merge(name, bounds, TextBounds::plus)));
+        ofParts.forEach(part -> all.keySet().retainAll(part.keySet()));
+        textBounds.put(
+                stored.file().key(),
+                all,
+                all.values().stream()
+                        .mapToLong(bounds -> BYTES_PER_ENTRY + bounds.weight())
+                        .sum());
+        return all;
+    }
+
     /** The arriving entries are in the ledger now. Summaries with the bounds of keys stay, since each search needs them. */
     void sealed() {
         for (String key : arriving.keySet()) {
@@ -113,6 +166,7 @@ final class StoredBlocks {
         summaries.remove(stored.file().key());
         decoded.clear();
         edges.clear();
+        textBounds.clear();
         selected.clear();
     }
 
@@ -195,6 +249,15 @@ final class StoredBlocks {
     }
 
     private void read(Stored stored, RowSet rows, Consumer<Block> consumer) throws IOException {
+        eachPart(stored, part -> each(part, stored.file().key(), rows, consumer));
+    }
+
+    private interface PartAction {
+        void read(Part part) throws IOException;
+    }
+
+    /** Stops at the first part that is damaged, and notes it. */
+    private void eachPart(Stored stored, PartAction action) throws IOException {
         if (stored.rows() == 0 || damage(stored).isPresent()) {
             return;
         }
@@ -205,7 +268,7 @@ final class StoredBlocks {
                     giveUp(stored, known);
                     return;
                 }
-                each(part, stored.file().key(), rows, consumer);
+                action.read(part);
             } catch (DamagedPartException e) {
                 damage.put(stored.file().key(), String.valueOf(e.getMessage()));
                 return;
@@ -218,17 +281,22 @@ final class StoredBlocks {
     }
 
     private void each(Part part, String key, RowSet rows, Consumer<Block> consumer) throws IOException {
-        Map<String, List<Block>> files = decoded.get(part.path()).orElse(null);
+        Map<String, List<Block>> files = decoded.get(part.path())
+                .or(() -> decoded.get(part.path() + "#" + key))
+                .orElse(null);
         if (files == null) {
+            boolean isAlone;
             try (PartReader reader = new PartReader(hdfs, part.path())) {
                 if (reader.rows() == part.rows() && reader.cells() > MAX_KEPT_CELLS) {
                     reader.each(rows, consumer);
                     return;
                 }
-                files = reader.byFile(any -> true);
+                // Whole parts would push each other out, and each would be decoded again for the next file.
+                isAlone = part.rows() >= MIN_LARGE_ROWS && !decoded.hasRoom(reader.cells() * BYTES_PER_CELL);
+                files = reader.byFile(isAlone ? key::equals : any -> true);
             }
             decoded.put(
-                    part.path(),
+                    isAlone ? part.path() + "#" + key : part.path(),
                     files,
                     files.values().stream()
                             .flatMap(List::stream)

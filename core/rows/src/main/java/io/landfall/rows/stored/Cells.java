@@ -25,6 +25,9 @@ public final class Cells {
 
     private byte[][] texts = new byte[0][];
 
+    /** The texts that an earlier row of the part has too, in the same array. They add no weight. */
+    private boolean[] shared = new boolean[0];
+
     Cells(CellType type, int size) {
         this.type = type;
         this.missing = new boolean[size];
@@ -81,11 +84,25 @@ public final class Cells {
         texts[row] = utf8;
     }
 
+    void shareText(int row, byte[] utf8) {
+        if (shared.length == 0) {
+            shared = new boolean[size()];
+        }
+        shared[row] = true;
+        setText(row, utf8);
+    }
+
+    private boolean isShared(int row) {
+        return shared.length > 0 && shared[row];
+    }
+
     Cells select(int[] rows) {
         Cells some = new Cells(type, rows.length);
         for (int i = 0; i < rows.length; i++) {
             if (missing[rows[i]]) {
                 some.missing[i] = true;
+            } else if (isShared(rows[i])) {
+                some.shareText(i, texts[rows[i]]);
             } else if (isText(rows[i])) {
                 some.setText(i, texts[rows[i]]);
             } else {
@@ -138,9 +155,9 @@ public final class Cells {
     /** An estimate of its size in memory. */
     long weight() {
         long bytes = 4 * BYTES_PER_TEXT + size() + (long) Long.BYTES * numbers.length;
-        for (byte[] text : texts) {
-            bytes += text == null ? Integer.BYTES : BYTES_PER_TEXT + text.length;
+        for (int row = 0; row < texts.length; row++) {
+            bytes += texts[row] == null || isShared(row) ? Integer.BYTES : BYTES_PER_TEXT + texts[row].length;
         }
-        return bytes;
+        return bytes + shared.length;
     }
 }

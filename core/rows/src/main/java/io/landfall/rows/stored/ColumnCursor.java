@@ -27,6 +27,9 @@ final class ColumnCursor {
     private final boolean isOptional;
     private final PageReader pages;
     private final @Nullable Dictionary dictionary;
+    /** The texts of the dictionary that were used so far. */
+    private final byte[][] texts;
+
     private Page page;
     private long position;
 
@@ -42,6 +45,7 @@ final class ColumnCursor {
         this.pages = pages;
         DictionaryPage words = pages.readDictionaryPage();
         this.dictionary = words == null ? null : words.getEncoding().initDictionary(column, words);
+        this.texts = new byte[words == null ? 0 : words.getDictionarySize()][];
         this.page = pageWith(0);
     }
 
@@ -123,8 +127,9 @@ final class ColumnCursor {
     private void take(Cells cells, int from, int to) {
         RunLengthValues levels = page.levels();
         ValuesReader values = page.values();
+        boolean mayLackValues = isOptional && !levels.skipIfAllOnes(to - from);
         for (int row = from; row < to; row++) {
-            if (isOptional && levels.readInteger() == 0) {
+            if (mayLackValues && levels.readInteger() == 0) {
                 cells.missing[row] = true;
                 continue;
             }
@@ -153,8 +158,14 @@ final class ColumnCursor {
             case DOUBLE -> cells.numbers[row] = Double.doubleToRawLongBits(words.decodeToDouble(id));
             case FLOAT -> cells.numbers[row] = Double.doubleToRawLongBits(words.decodeToFloat(id));
             case BOOLEAN -> cells.numbers[row] = words.decodeToBoolean(id) ? 1 : 0;
-            case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
-                cells.setText(row, words.decodeToBinary(id).getBytesUnsafe());
+            case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 -> {
+                if (texts[id] == null) {
+                    texts[id] = words.decodeToBinary(id).getBytesUnsafe();
+                    cells.setText(row, texts[id]);
+                } else {
+                    cells.shareText(row, texts[id]);
+                }
+            }
         }
     }
 }

@@ -19,8 +19,11 @@ import java.util.stream.IntStream;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReadStoreImpl;
+import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.example.DummyRecordConverter;
 import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
@@ -55,6 +58,28 @@ public final class PartReader implements AutoCloseable {
         return rows() * schema.getFieldCount();
     }
 
+    /** The bounds that the footer gives for columns of texts without missing values. */
+    public Map<String, TextBounds> textBounds() {
+        Map<String, TextBounds> bounds = new HashMap<>();
+        Set<String> unknown = new HashSet<>();
+        for (BlockMetaData group : reader.getRowGroups()) {
+            for (ColumnChunkMetaData chunk : group.getColumns()) {
+                String name = chunk.getPath().toDotString();
+                Statistics<?> known = chunk.getStatistics();
+                if (chunk.getPrimitiveType().getLogicalTypeAnnotation()
+                                instanceof LogicalTypeAnnotation.StringLogicalTypeAnnotation
+                        && known.hasNonNullValue()
+                        && known.getNumNulls() == 0) {
+                    bounds.merge(name, new TextBounds(known.getMinBytes(), known.getMaxBytes()), TextBounds::plus);
+                } else {
+                    unknown.add(name);
+                }
+            }
+        }
+        bounds.keySet().removeAll(unknown);
+        return bounds;
+    }
+
     /** A block is valid until the consumer returns. The values of other rows are skipped. */
     public void each(RowSet wanted, Consumer<Block> consumer) {
         for (int group = 0; group < reader.getRowGroups().size(); group++) {
@@ -80,7 +105,9 @@ public final class PartReader implements AutoCloseable {
                 continue;
             }
             int[] some = wanted.indexesIn(all.rowNumbers());
-            if (some.length > 0) {
+            if (some.length == size) {
+                consumer.accept(all);
+            } else if (some.length > 0) {
                 consumer.accept(new Block(
                         some.length,
                         names,

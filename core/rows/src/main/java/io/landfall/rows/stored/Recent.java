@@ -47,6 +47,12 @@ public final class Recent<K, V> {
         }
     }
 
+    /** Whether a value of this weight would push no other out. */
+    public boolean hasRoom(long weight) {
+        Kept<K, V> kept = reference.get();
+        return (kept == null ? 0 : kept.weight) + weight <= maxWeight;
+    }
+
     public void clear() {
         reference.clear();
     }

@@ -68,6 +68,13 @@ final class RunLengthValues extends ValuesReader {
         return ones;
     }
 
+    /** Skips values of one bit if one run of 1 has them all, and returns whether it did. */
+    boolean skipIfAllOnes(int count) {
+        boolean areOnes = inRun(count) == count && step == 0 && bytes.bits(place, 1) == 1;
+        advance(areOnes ? count : 0);
+        return areOnes;
+    }
+
     /** How many of the wanted values the current run has. Begins the next run if it has none. */
     private int inRun(int wanted) {
         while (left == 0) {
