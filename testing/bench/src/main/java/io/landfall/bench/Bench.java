@@ -66,7 +66,7 @@ public final class Bench implements Closeable {
             }
             long begin = System.nanoTime();
             CaseData data = new Generator(folder.resolve("data")).data(benchCase, order.scale(), order.seed());
-            if (contestants.contains(ContestantKind.LANDFALL)) {
+            if (contestants.contains(ContestantKind.LANDFALL) && order.withSettling()) {
                 Generator.addOther(benchCase, order.scale(), data);
             }
             terminal.say(terminal.strong("%s: %,d files, %,d bytes, %,d rows, %,d of them bad; data ready after %.1f s"
@@ -77,6 +77,9 @@ public final class Bench implements Closeable {
                             data.contents().rows(),
                             data.contents().bad(),
                             seconds(begin))));
+            if (order.runs() == 0) {
+                continue;
+            }
             runCase(data, contestants);
             BenchmarkTable.text(ContestantSummary.of(results), benchCase.word()).forEach(terminal::say);
             terminal.say("");
@@ -157,9 +160,15 @@ public final class Bench implements Closeable {
         Path output = freshOutput(kind);
         DiskCache.flush();
         Outcome outcome = worker.run(data, output);
-        ParquetDigest.Rows good = ParquetDigest.ofRows(outcome.good(), data.contract());
-        Map<String, Long> rejects = ParquetDigest.ofRejects(outcome.bad());
-        agreement.check(kind.word(), good, rejects);
+        ParquetDigest.Rows good = ParquetDigest.ofRows(outcome.good(), data);
+        if (kind == ContestantKind.POLARS_PLAIN) {
+            agreement.checkAllRows(kind.word(), good);
+        } else {
+            // Valid data leave no file of bad rows. A row that is rejected all the same is missing among the good ones.
+            boolean hasBad = data.contents().bad() > 0;
+            agreement.check(kind.word(), good, hasBad ? ParquetDigest.ofRejects(outcome.bad()) : Map.of());
+            Agreement.checkSums(kind.word(), data, outcome.good());
+        }
         FolderTree.remove(output);
         return new RunResult(
                 data.contents().name(),
@@ -186,7 +195,8 @@ public final class Bench implements Closeable {
                 folder.resolve("runs").resolve(kind.word()),
                 folder.resolve("datasets"),
                 THREADS,
-                order.json().isPresent());
+                order.json().isPresent(),
+                order.withSettling());
         ContestantProcess started = ContestantProcess.start(kind, options);
         workers.put(kind, started);
         terminal.say(terminal.dim("  %s is ready after %.1f s".formatted(kind.word(), seconds(begin))));

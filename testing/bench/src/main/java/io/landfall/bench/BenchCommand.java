@@ -48,28 +48,30 @@ final class BenchCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "name",
             defaultValue = "big,mid,small,wide",
-            description = "big (1 x 1 GB), mid (200 x 5 MB), small (20,000 x 5 KB), wide (1 GB with 300 channels),"
-                    + " people and trades (200 MB each), messy (big with a title, semicolons and a total row;"
-                    + " only landfall runs it), workbook (an XLSX of 500,000 rows; only landfall and calamine run it),"
-                    + " keyed (big with a key; landfall and polars), merge (a million keyed rows into 20 million;"
-                    + " landfall and duckdb),"
-                    + " or several with commas (default: ${DEFAULT-VALUE}).")
+            description =
+                    "plain, gzip, export, jsonl, shops and overlap (1 GB of sales as users have them; landfall and polars),"
+                            + " flight (a recording with formulas; the same two), people (1 GB), big (1 x 1 GB), mid (200 x 5 MB), small (20,000 x 5 KB), wide (1 GB with 300 channels),"
+                            + " trades (200 MB), messy (big with a title, semicolons and a total row;"
+                            + " only landfall runs it), workbook (an XLSX of 500,000 rows; only landfall and calamine run it),"
+                            + " keyed (big with a key; landfall and polars), merge (a million keyed rows into 20 million;"
+                            + " landfall and duckdb),"
+                            + " or several with commas (default: ${DEFAULT-VALUE}).")
     private List<String> cases = List.of();
 
     @Option(
             names = "--contestants",
             split = ",",
             paramLabel = "name",
-            defaultValue = "plain,polars,duckdb,spark-stages,spark-streaming,calamine,landfall",
+            defaultValue = "plain,polars,polars-plain,duckdb,spark-stages,spark-streaming,calamine,landfall",
             description = "Programs to compare (default: ${DEFAULT-VALUE}). calamine runs only workbook, and needs"
-                    + " python3 with fastexcel, polars and pyarrow; polars needs python3 with polars.")
+                    + " python3 with fastexcel, polars and pyarrow; polars and polars-plain need python3 with polars.")
     private List<String> contestants = List.of();
 
     @Option(
             names = "--runs",
             paramLabel = "count",
             defaultValue = "5",
-            description = "Runs after the warm-up run (default: ${DEFAULT-VALUE}).")
+            description = "Runs after the warm-up run; 0 only generates the data (default: ${DEFAULT-VALUE}).")
     private int runs;
 
     @Option(
@@ -88,6 +90,12 @@ final class BenchCommand implements Callable<Integer> {
             names = "--judged",
             description = "Run each case that has a limit, with the contestants of its limits, in place of --case.")
     private boolean judged;
+
+    @Option(
+            names = "--no-settling",
+            description =
+                    "Leave out Landfall's pass with files that settle. The measured files then arrive in an empty dataset.")
+    private boolean noSettling;
 
     @Option(
             names = "--sql",
@@ -113,7 +121,8 @@ final class BenchCommand implements Callable<Integer> {
                 options.write(),
                 flame,
                 sql,
-                judged);
+                judged,
+                !noSettling);
         options.checkPage(home.root().resolve("docs/performance.md"), PageSection.RESULTS);
         Path folder = LocalSettings.load(home, System.getenv()).var("bench");
         return CommandLock.holding(folder, "bench", () -> run(order, folder));
@@ -136,12 +145,9 @@ final class BenchCommand implements Callable<Integer> {
     private List<BenchCase> cases() {
         Set<BenchCase> chosen = new LinkedHashSet<>();
         for (String name : judged ? RatioLimit.cases() : cases) {
-            chosen.add(
-                    BenchCase.named(name)
-                            .orElseThrow(
-                                    () -> Refusal.wrongInput(
-                                            "--case " + Terminal.plain(name)
-                                                    + ": there is no such case; there are big, mid, small, wide, people, trades, messy, workbook, keyed, merge")));
+            chosen.add(BenchCase.named(name)
+                    .orElseThrow(() -> Refusal.wrongInput("--case " + Terminal.plain(name)
+                            + ": there is no such case; there are " + BenchCase.words())));
         }
         return new ArrayList<>(chosen);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param cases what is measured
  * @param contestants programs to compare
- * @param runs number of runs after the warm-up run
+ * @param runs number of runs after the warm-up run; with 0, the data are only generated
  * @param scale size of the data; 1 is what the cases are named after
  * @param seed of the data
  * @param json where every run is written
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param flame whether a further run of each is profiled
  * @param sql what goes over the rows beside the contract
  * @param judged whether a case has only the contestants of its limits
+ * @param withSettling whether Landfall first gets other files that settle
  */
 public record BenchOptions(
         List<BenchCase> cases,
@@ -35,15 +36,16 @@ public record BenchOptions(
         boolean write,
         boolean flame,
         Optional<Path> sql,
-        boolean judged) {
+        boolean judged,
+        boolean withSettling) {
 
     private static final Set<ContestantKind> SQL = Set.of(ContestantKind.DUCKDB, ContestantKind.LANDFALL);
 
     public BenchOptions {
         cases = List.copyOf(cases);
         contestants = List.copyOf(contestants);
-        if (runs < 1 || runs > 100) {
-            throw Refusal.wrongInput("--runs " + runs + ": must be 1 to 100");
+        if (runs < 0 || runs > 100) {
+            throw Refusal.wrongInput("--runs " + runs + ": must be 0 to 100");
         }
         if (sql.isPresent() && !SQL.containsAll(contestants)) {
             throw Refusal.wrongInput(

@@ -1,6 +1,7 @@
 package io.landfall.bench;
 
 import io.landfall.bench.combine.CombineBenchmark;
+import io.landfall.bench.light.DropCommand;
 import io.landfall.bench.light.LightCommand;
 import io.landfall.bench.light.UploadCommand;
 import io.landfall.bench.publish.PublishCommand;
@@ -33,6 +34,7 @@ public final class Main {
     static CommandLine line(Home home, Terminal terminal) {
         return new CommandLine(new BenchCommand(home, terminal))
                 .addSubcommand(new CombineBenchmark(home, terminal))
+                .addSubcommand(new DropCommand(home, terminal))
                 .addSubcommand(new LightCommand(home, terminal))
                 .addSubcommand(new PublishCommand(home, terminal))
                 .addSubcommand(new ReportBenchmark(home, terminal))

@@ -10,9 +10,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +26,9 @@ class BenchIT {
 
     @Test
     void plainJavaAndDuckDbStoreTheSameRowsInEveryCase() throws Exception {
-        List<BenchCase> cases = List.copyOf(EnumSet.complementOf(
-                EnumSet.of(BenchCase.MESSY, BenchCase.WORKBOOK, BenchCase.KEYED, BenchCase.MERGE)));
+        List<BenchCase> cases = Stream.of(BenchCase.values())
+                .filter(ContestantKind.PLAIN::reads)
+                .toList();
         BenchOptions order = new BenchOptions(
                 cases,
                 List.of(ContestantKind.PLAIN, ContestantKind.DUCKDB),
@@ -38,7 +39,8 @@ class BenchIT {
                 false,
                 false,
                 Optional.empty(),
-                false);
+                false,
+                true);
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         List<RunResult> results;

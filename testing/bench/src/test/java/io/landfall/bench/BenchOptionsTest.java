@@ -17,7 +17,8 @@ class BenchOptionsTest {
         assertThat(all.contestantsOf(BenchCase.WORKBOOK))
                 .containsExactly(ContestantKind.CALAMINE, ContestantKind.LANDFALL);
         assertThat(all.contestantsOf(BenchCase.MESSY)).containsExactly(ContestantKind.LANDFALL);
-        assertThat(all.contestantsOf(BenchCase.BIG)).hasSize(6).doesNotContain(ContestantKind.CALAMINE);
+        assertThat(all.contestantsOf(BenchCase.PLAIN)).containsExactly(ContestantKind.POLARS, ContestantKind.LANDFALL);
+        assertThat(all.contestantsOf(BenchCase.BIG)).hasSize(7).doesNotContain(ContestantKind.CALAMINE);
     }
 
     @Test
@@ -43,6 +44,7 @@ class BenchOptionsTest {
                 false,
                 false,
                 Optional.empty(),
-                false);
+                false,
+                true);
     }
 }

@@ -2,6 +2,8 @@ package io.landfall.bench.combine;
 
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.Stopwatch;
+import io.landfall.bench.result.Comparison;
+import io.landfall.bench.result.PageSection;
 import io.landfall.bench.result.Spread;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.deployer.terminal.Refusal;
@@ -9,22 +11,17 @@ import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.CommandLock;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LocalSettings;
-import io.landfall.totals.jdbc.Queries;
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
+import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,15 +30,32 @@ import picocli.CommandLine.Option;
         name = "combine",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures ./landfall combine to Parquet, draft included, beside DuckDB's read_csv(union_by_name): 300 CSV files of 1 GB in all, whose columns drift, and a tenth of these files.",
-            "Both are whole processes, in turns; the first run does not count. Exit code 1 if their rows differ."
+            "Measures ./landfall combine to Parquet, draft included, beside DuckDB: 100 MB and 1 GB of CSV files.",
+            "They run in turns, after a small run that does not count. Exit code 1 if a result has wrong rows."
         })
 public final class CombineBenchmark implements Callable<Integer> {
-    private static final int FILES = 300;
-    private static final long BYTES = 1_000_000_000;
+
+    private static final String DRAFT = "draft";
+    private static final List<String> CASES = List.of("plain", "shops", CombinedFolder.DRIFT, DRAFT);
+    private static final double LIMIT_OF_ALL = 2;
+    private static final double LIMIT_OF_A_TENTH = 5;
+    private static final double LIMIT_OF_DRAFT = 0.15;
+    private static final double WARM_UP_SCALE = 0.001;
 
     private final Home home;
     private final Terminal terminal;
+
+    @Option(
+            names = "--case",
+            split = ",",
+            paramLabel = "name",
+            defaultValue = "plain,shops,drift,draft",
+            description = "plain (1 file), shops (60 files), drift (300 files whose columns change),"
+                    + " draft (./landfall draft of 100 MB of shops, with --beside) (default: ${DEFAULT-VALUE}).")
+    private List<String> cases = List.of();
+
+    @Option(names = "--beside", paramLabel = "folder", description = "A built release 1.3, for the case draft.")
+    private @Nullable Path beside;
 
     @Option(
             names = "--runs",
@@ -57,6 +71,9 @@ public final class CombineBenchmark implements Callable<Integer> {
             description = "Size of each file (default: ${DEFAULT-VALUE}).")
     private double scale;
 
+    @Option(names = "--write", description = "Write the results into docs/performance.md.")
+    private boolean write;
+
     public CombineBenchmark(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;
@@ -67,92 +84,108 @@ public final class CombineBenchmark implements Callable<Integer> {
         if (runs < 1 || !(scale > 0)) {
             throw Refusal.wrongInput("--runs must be at least 1, and --scale above 0");
         }
+        if (!CASES.containsAll(cases)) {
+            throw Refusal.wrongInput("--case must be among " + String.join(", ", CASES));
+        }
         Path folder = LocalSettings.load(home, System.getenv()).var("bench");
         return CommandLock.holding(folder, "bench", () -> {
-            Spread few = measure(folder, FILES / 10);
-            Spread all = measure(folder, FILES);
-            terminal.say(String.format(Locale.ROOT, "ten times the files take %.1f × as long", all.times(few)));
+            for (String name : cases) {
+                if (name.equals(DRAFT)) {
+                    measureDraft(folder);
+                } else {
+                    measureCombine(name, folder);
+                }
+            }
+            FolderTree.remove(folder.resolve("runs/combine"));
             return 0;
         });
     }
 
-    /** Returns Landfall's seconds. */
-    private Spread measure(Path folder, int files) throws IOException, InterruptedException, SQLException {
-        Path data = data(folder, files);
-        Path results = Files.createDirectories(folder.resolve("runs/combine"));
-        Path ours = results.resolve("landfall.parquet");
-        Path theirs = results.resolve("duckdb.parquet");
-        List<String> landfall = List.of(
-                home.root().resolve("landfall").toString(),
-                "combine",
-                data.toString(),
-                "--yes",
-                "--out",
-                ours.toString());
-        List<String> duckdb = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-cp",
-                jarOf(DuckDbUnion.class) + File.pathSeparator + jarOf(DuckDBConnection.class),
-                DuckDbUnion.class.getName(),
-                data.toString(),
-                theirs.toString());
+    private void measureCombine(String name, Path folder) throws IOException, InterruptedException, SQLException {
+        combine(name, WARM_UP_SCALE, 1, folder);
+        boolean hasLimits = !name.equals(CombinedFolder.DRIFT);
+        Comparison few = combine(name, scale / 10, runs, folder);
+        report(few, hasLimits ? OptionalDouble.of(LIMIT_OF_A_TENTH) : OptionalDouble.empty());
+        Comparison all = combine(name, scale, runs, folder);
+        report(all, hasLimits ? OptionalDouble.of(LIMIT_OF_ALL) : OptionalDouble.empty());
+        terminal.say(String.format(
+                Locale.ROOT,
+                "ten times the size takes %.1f × as long",
+                all.ours().times(few.ours())));
+    }
+
+    private Comparison combine(String name, double size, int turns, Path folder)
+            throws IOException, InterruptedException, SQLException {
+        CombinedFolder data = CombinedFolder.of(name, size, folder.resolve("data"));
         List<Double> ourSeconds = new ArrayList<>();
         List<Double> theirSeconds = new ArrayList<>();
-        for (int run = 0; run <= runs; run++) {
-            ourSeconds.add(seconds(landfall, ours));
-            theirSeconds.add(seconds(duckdb, theirs));
-            if (!digest(ours).equals(digest(theirs))) {
+        for (int run = 0; run < turns; run++) {
+            Path ours = emptyResults(folder).resolve("landfall.parquet");
+            Path theirs = ours.resolveSibling("duckdb.parquet");
+            ourSeconds.add(seconds(home, "combine", List.of(data.files()), ours));
+            DiskCache.flush();
+            theirSeconds.add(DuckDbUnion.write(data.files(), data.types(), theirs));
+            data.check("landfall", ours);
+            if (!data.digest(ours).equals(data.digest(theirs))) {
                 throw Refusal.broken("the rows of " + ours + " and " + theirs + " differ");
             }
         }
-        Spread own = Spread.of(ourSeconds.subList(1, runs + 1));
-        Spread other = Spread.of(theirSeconds.subList(1, runs + 1));
-        terminal.say(String.format(
-                Locale.ROOT,
-                "%d files: Landfall %s, DuckDB %s = %.2f ×",
-                files,
-                own.seconds(),
-                other.seconds(),
-                own.times(other)));
-        FolderTree.remove(results);
-        return own;
+        return new Comparison(
+                title("combine", name, size), turns, Spread.of(ourSeconds), "DuckDB", Spread.of(theirSeconds));
     }
 
-    /** The files are kept for the next time. */
-    private Path data(Path folder, int files) throws IOException {
-        long bytes = Math.round(scale * BYTES / FILES);
-        Path kept = folder.resolve("data/combine-" + files + "x" + bytes);
-        Path complete = kept.resolve("complete");
-        if (!Files.exists(complete)) {
-            DriftingFiles.write(kept.resolve("sales"), files, bytes);
-            Files.createFile(complete);
+    private void measureDraft(Path folder) throws IOException, InterruptedException {
+        if (beside == null) {
+            terminal.say("draft is left out: it needs --beside with a built release");
+            return;
         }
-        return kept.resolve("sales");
+        Home release =
+                new Home(Path.of(System.getProperty("landfall.caller", "")).resolve(beside));
+        draft(release, WARM_UP_SCALE, 1, folder);
+        report(draft(release, scale / 10, runs, folder), OptionalDouble.of(LIMIT_OF_DRAFT));
     }
 
-    private static Path jarOf(Class<?> type) {
-        return Path.of(URI.create(
-                type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    private Comparison draft(Home release, double size, int turns, Path folder)
+            throws IOException, InterruptedException {
+        List<Path> files = FolderTree.children(
+                CombinedFolder.of("shops", size, folder.resolve("data")).files());
+        List<Double> ourSeconds = new ArrayList<>();
+        List<Double> theirSeconds = new ArrayList<>();
+        for (int run = 0; run < turns; run++) {
+            ourSeconds.add(seconds(home, DRAFT, files, emptyResults(folder).resolve("shops.odcs.yaml")));
+            theirSeconds.add(seconds(release, DRAFT, files, emptyResults(folder).resolve("shops.odcs.yaml")));
+        }
+        return new Comparison(
+                title(DRAFT, "shops", size), turns, Spread.of(ourSeconds), Comparison.RELEASE, Spread.of(theirSeconds));
     }
 
-    private static double seconds(List<String> command, Path result) throws IOException, InterruptedException {
-        Files.deleteIfExists(result);
+    private static String title(String verb, String name, double size) {
+        return "`%s` of `%s`, %s MB"
+                .formatted(
+                        verb, name, BigDecimal.valueOf(size).movePointRight(3).toPlainString());
+    }
+
+    private void report(Comparison comparison, OptionalDouble limit) throws IOException {
+        String row = comparison.row(limit);
+        terminal.say(row);
+        if (write) {
+            PageSection.COMBINE.writeRow(home.root().resolve("docs/performance.md"), row);
+        }
+    }
+
+    private static Path emptyResults(Path folder) throws IOException {
+        Path results = folder.resolve("runs/combine");
+        FolderTree.remove(results);
+        return Files.createDirectories(results);
+    }
+
+    private static double seconds(Home release, String verb, List<Path> inputs, Path result)
+            throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of(release.root().resolve("landfall").toString(), verb));
+        inputs.forEach(input -> command.add(input.toString()));
+        command.addAll(List.of("--yes", "--out", result.toString()));
         DiskCache.flush();
         return Stopwatch.ofCommand(command);
-    }
-
-    /** Depends on every value and on the name of each row's file, but not on the order of rows and columns. */
-    private static String digest(Path file) throws SQLException {
-        String columns = new TreeMap<>(DriftingFiles.TYPES)
-                .entrySet().stream()
-                        .map(column -> "\"" + column.getKey() + "\"::" + column.getValue())
-                        .collect(Collectors.joining(", "));
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
-            return new Queries(connection)
-                    .texts("SELECT count(*) || ' ' || sum(hash(parse_filename(_file), " + columns
-                            + ")) FROM read_parquet(" + DuckDbUnion.literal(file.toString()) + ")")
-                    .get(0);
-        }
     }
 }

@@ -20,6 +20,8 @@ public enum ContestantKind {
             "spark-streaming", "Spark Structured Streaming", "io.landfall.bench.spark.SparkStreaming", "3g", true),
     /** Polars' streaming engine in Python. */
     POLARS("polars", "Polars, 2 threads", "io.landfall.bench.polars.Polars", "128m", false),
+    /** Polars without any check, where that gives other rows: it keeps bad and repeated ones. */
+    POLARS_PLAIN("polars-plain", "Polars, plain conversion", "io.landfall.bench.polars.Polars$Plain", "128m", false),
     /** fastexcel and Polars in Python. */
     CALAMINE("calamine", "calamine with Polars", "io.landfall.bench.polars.Polars", "128m", false),
     /** Landfall. */
@@ -62,11 +64,13 @@ public enum ContestantKind {
         if (benchCase.hasKey()) {
             return this == LANDFALL || this == (benchCase == BenchCase.MERGE ? DUCKDB : POLARS);
         }
+        boolean hasRules = !benchCase.isDrafted() && benchCase != BenchCase.WORKBOOK && benchCase != BenchCase.MESSY;
         return switch (this) {
             case LANDFALL -> true;
             case CALAMINE -> benchCase == BenchCase.WORKBOOK;
-            case PLAIN, DUCKDB, POLARS, SPARK_STAGES, SPARK_STREAMING ->
-                benchCase != BenchCase.WORKBOOK && benchCase != BenchCase.MESSY;
+            case POLARS -> hasRules || benchCase.isDrafted();
+            case POLARS_PLAIN -> hasRules || benchCase == BenchCase.OVERLAP;
+            case PLAIN, DUCKDB, SPARK_STAGES, SPARK_STREAMING -> hasRules;
         };
     }
 

@@ -58,7 +58,8 @@ public final class ContestantProcess implements AutoCloseable {
                 options.folder().toString(),
                 options.datasets().toString(),
                 Integer.toString(options.threads()),
-                Boolean.toString(options.forJson())));
+                Boolean.toString(options.forJson()),
+                Boolean.toString(options.withSettling())));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

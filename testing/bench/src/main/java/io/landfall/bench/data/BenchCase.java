@@ -1,12 +1,31 @@
 package io.landfall.bench.data;
 
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.generator.SampleTables;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A case of the benchmark: a number of files of one size with one contract. */
 public enum BenchCase {
+    /** Sales as most programs export them. */
+    PLAIN(SalesFiles.DATASET, "plain: 1 file of 1 GB, sales with quoted Cyrillic names"),
+    /** The file of {@link #PLAIN}, compressed. */
+    GZIP(SalesFiles.DATASET, "gzip: plain, compressed"),
+    /** The rows of {@link #PLAIN} as a Russian accounting program exports them. */
+    EXPORT(SalesFiles.DATASET, "export: the rows of plain in Windows-1251, with a title and a total"),
+    /** Half as many sales as JSON Lines. */
+    JSONL(SalesFiles.DATASET, "jsonl: half as many sales as JSON Lines"),
+    /** Five senders with a file a month. */
+    SHOPS(SalesFiles.DATASET, "shops: 60 files of five senders, 1 GB in all"),
+    /** Exports that repeat rows. */
+    OVERLAP(SalesFiles.DATASET, "overlap: 20 exports that overlap by a third, 1 GB in all"),
+    /** Text in quotes. */
+    PEOPLE("people", 1, 1_000_000_000L, "people: 1 file of 1 GB, text in quotes"),
+    /** A recording with formulas, phases and limits. */
+    FLIGHT(FlightContract.DATASET, "flight: a ZIP file with 60,000 rows of 200 channels, and formulas"),
     /** One long, narrow file. */
     BIG("sensors", 1, 1_000_000_000L, "big: 1 file of 1 GB"),
     /** The rows of {@link #BIG} with a title, semicolons and a total row, under the same contract. Only Landfall reads it. */
@@ -21,8 +40,6 @@ public enum BenchCase {
     SMALL("sensors", 20_000, 5_000L, "small: 20,000 files of 5 KB"),
     /** One recording of a measuring system with 300 channels. */
     WIDE("recording", 1, 1_000_000_000L, "wide: 1 file of 1 GB, 300 channels, Windows-1251"),
-    /** Text in quotes. */
-    PEOPLE("people", 1, 200_000_000L, "people: 200 MB, text in quotes"),
     /** Exact decimals. */
     TRADES("trades", 1, 200_000_000L, "trades: 200 MB, exact decimals"),
     /** One XLSX with cells of all types. Its size is set in rows, not in bytes. */
@@ -33,6 +50,11 @@ public enum BenchCase {
     private final long fileBytes;
     private final String title;
 
+    /** A case whose generator decides on its files. */
+    BenchCase(String dataset, String title) {
+        this(dataset, 1, 0, title);
+    }
+
     BenchCase(String dataset, int files, long fileBytes, String title) {
         this.dataset = dataset;
         this.files = files;
@@ -42,6 +64,11 @@ public enum BenchCase {
 
     public static Optional<BenchCase> named(String word) {
         return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
+    }
+
+    /** All names. */
+    public static String words() {
+        return Arrays.stream(values()).map(BenchCase::word).collect(Collectors.joining(", "));
     }
 
     public static String title(String word, double scale) {
@@ -69,16 +96,37 @@ public enum BenchCase {
         return files == 1 ? Math.max(10_000, Math.round(fileBytes * scale)) : fileBytes;
     }
 
+    /** Whether all rows are valid, and Landfall reads them with the contract that it drafts from the files themselves. */
+    public boolean isDrafted() {
+        return dataset.equals(SalesFiles.DATASET) || this == FLIGHT;
+    }
+
     public boolean hasKey() {
         return dataset.equals(KeyedSensors.DATASET);
     }
 
     /** The contract's document. */
     public String contract() {
+        if (dataset.equals(SalesFiles.DATASET)) {
+            return SalesFiles.CONTRACT;
+        }
+        if (this == FLIGHT) {
+            return FlightContract.columns();
+        }
         if (this == WORKBOOK) {
             return OrdersWorkbook.CONTRACT;
         }
         return MissingNumbers.declaredIn(hasKey() ? KeyedSensors.contract() : SampleTables.contract(dataset));
+    }
+
+    /** The draft of a {@linkplain #isDrafted drafted} case for a new dataset. Only a flight adds anything: its formulas. */
+    public byte[] inForce(String draft, String id) {
+        ContractEditor editor = new ContractEditor(draft.getBytes(StandardCharsets.UTF_8));
+        editor.root().put("id", id);
+        if (this == FLIGHT) {
+            FlightContract.addFormulas(editor);
+        }
+        return editor.document();
     }
 
     /** The name of its generated table. */

@@ -34,6 +34,8 @@ public record CaseData(Path folder, Contents contents) {
      * @param bytes of all files
      * @param rows of all files, without headers
      * @param rejects bad rows by {@code <column>:<rule>}
+     * @param repeats valid rows that an earlier file has too, and that count once
+     * @param hundredths for some columns, a hundred times the sum of the rows that count
      */
     public record Contents(
             int version,
@@ -43,9 +45,25 @@ public record CaseData(Path folder, Contents contents) {
             int files,
             long bytes,
             long rows,
-            Map<String, Long> rejects) {
+            Map<String, Long> rejects,
+            long repeats,
+            Map<String, Long> hundredths) {
         public Contents {
             rejects = Map.copyOf(rejects);
+            hundredths = Map.copyOf(hundredths);
+        }
+
+        /** Without repeats and known sums. */
+        public Contents(
+                int version,
+                String name,
+                String dataset,
+                long seed,
+                int files,
+                long bytes,
+                long rows,
+                Map<String, Long> rejects) {
+            this(version, name, dataset, seed, files, bytes, rows, rejects, 0, Map.of());
         }
 
         public long bad() {
@@ -73,6 +91,10 @@ public record CaseData(Path folder, Contents contents) {
                 Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(contents));
     }
 
+    public BenchCase benchCase() {
+        return BenchCase.named(contents.name()).orElseThrow();
+    }
+
     public boolean isWorkbook() {
         return contents.name().equals(BenchCase.WORKBOOK.word());
     }
@@ -88,10 +110,11 @@ public record CaseData(Path folder, Contents contents) {
         return read(folder.resolve(OTHER));
     }
 
-    /** The good rows, with the earlier ones that they don't update. */
+    /** The good rows without repeats, with the earlier ones that they don't update. */
     public long countingRows() throws IOException {
         long updates = contents.good() / KeyedSensors.ONE_UPDATE_IN;
         return contents.good()
+                - contents.repeats()
                 + earlier().map(old -> old.contents().good() - updates).orElse(0L);
     }
 

@@ -10,13 +10,14 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Generates the data of cases below one folder, once for each seed and scale. The same seed gives the same bytes. */
 public final class Generator {
     /** Data of another version are generated again. */
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     private static final int SAMPLE_BYTES = 5_000_000;
     private static final double SAMPLE_SCALE = 0.01;
@@ -30,6 +31,9 @@ public final class Generator {
     /** The data of a case, generated now unless they exist. */
     public CaseData data(BenchCase benchCase, double scale, long seed) throws IOException {
         String folder = "%s-x%s-seed%d-v%d".formatted(benchCase.word(), scale, seed, VERSION);
+        if (benchCase.isDrafted()) {
+            return drafted(benchCase, root.resolve(folder), scale, seed, false);
+        }
         if (benchCase == BenchCase.WORKBOOK) {
             return workbook(benchCase, root.resolve(folder), scale, seed, 0);
         }
@@ -44,7 +48,9 @@ public final class Generator {
         Path folder = data.folder().resolve(CaseData.OTHER);
         long seed = data.contents().seed() + 1;
         long before = data.contents().rows();
-        if (benchCase == BenchCase.WORKBOOK) {
+        if (benchCase.isDrafted()) {
+            drafted(benchCase, folder, scale, seed, true);
+        } else if (benchCase == BenchCase.WORKBOOK) {
             workbook(benchCase, folder, scale, seed, Math.toIntExact(before));
         } else if (benchCase != BenchCase.MERGE) {
             data(benchCase, folder, benchCase.files(scale), benchCase.fileBytes(scale), seed, before);
@@ -74,6 +80,38 @@ public final class Generator {
         FolderTree.remove(folder);
         Files.createDirectories(folder.resolve("data"));
         Files.writeString(folder.resolve(benchCase.dataset() + ".odcs.yaml"), benchCase.contract());
+    }
+
+    private static CaseData drafted(BenchCase benchCase, Path folder, double scale, long seed, boolean isEarlier)
+            throws IOException {
+        if (CaseData.isWhole(folder)) {
+            return CaseData.read(folder);
+        }
+        prepare(benchCase, folder);
+        Path data = folder.resolve("data");
+        KnownRows known = benchCase == BenchCase.FLIGHT
+                ? new Flight(scale, seed).write(data)
+                : new SalesFiles(data, scale, seed, isEarlier).write(benchCase);
+        List<Path> files = FolderTree.children(data);
+        long bytes = 0;
+        for (Path file : files) {
+            bytes += Files.size(file);
+        }
+        CaseData made = new CaseData(
+                folder,
+                new CaseData.Contents(
+                        VERSION,
+                        benchCase.word(),
+                        benchCase.dataset(),
+                        seed,
+                        files.size(),
+                        bytes,
+                        known.rows(),
+                        Map.of(),
+                        known.repeats(),
+                        known.hundredths()));
+        made.writeContents();
+        return made;
     }
 
     private static CaseData workbook(BenchCase benchCase, Path folder, double scale, long seed, int before)

@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,14 @@ final class FreshSystem implements AutoCloseable {
     /** The address of a path on its web page. */
     URI page(String path) {
         return URI.create("http://127.0.0.1:" + environment.get(Setting.PORT_WEB.variable()) + path);
+    }
+
+    /** A connection to its PostgreSQL, as the owner. */
+    Connection postgres() throws IOException, SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + environment.get(Setting.PORT_POSTGRES.variable()) + "/landfall",
+                "landfall",
+                Files.readString(var.resolve("postgres/landfall-password")));
     }
 
     /** Runs a verb, and returns its seconds. */

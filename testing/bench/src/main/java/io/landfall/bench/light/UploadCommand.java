@@ -1,16 +1,12 @@
 package io.landfall.bench.light;
 
-import io.landfall.bench.measure.Measurement;
 import io.landfall.bench.result.PageSection;
 import io.landfall.bench.result.Spread;
 import io.landfall.contract.dataset.ContractReader;
-import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.local.process.CommandLock;
 import io.landfall.local.system.Home;
-import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,28 +62,7 @@ public final class UploadCommand implements Callable<Integer> {
         if (runs < 1 || runs > MAX_RUNS) {
             throw Refusal.wrongInput("--runs must be from 1 to " + MAX_RUNS);
         }
-        List<Home> homes = new ArrayList<>(List.of(home));
-        if (beside != null) {
-            homes.add(
-                    new Home(Path.of(System.getProperty("landfall.caller", "")).resolve(beside)));
-        }
-        for (Home each : homes) {
-            each.checkBuilt();
-            if (Files.exists(each.envFile())) {
-                throw Refusal.wrongInput("this measures the default settings; use a clone without " + each.envFile());
-            }
-        }
-        Path folder = LocalSettings.load(home, System.getenv()).var("bench");
-        Path data = folder.resolve("runs/upload");
-        return CommandLock.holding(
-                folder,
-                "bench",
-                () -> Measurement.of(() -> end(data), terminal, () -> {
-                    print(measure(homes, data));
-                    end(data);
-                    FolderTree.remove(data);
-                    return 0;
-                }));
+        return SideBySide.measure(home, beside, "upload", terminal, (homes, data) -> print(measure(homes, data)));
     }
 
     private List<Spread> measure(List<Home> homes, Path data) throws IOException, InterruptedException {
@@ -135,10 +110,5 @@ public final class UploadCommand implements Callable<Integer> {
             PageSection.UPLOAD.write(
                     home.root().resolve("docs/performance.md"), List.of("```", String.join("\n", lines), "```"));
         }
-    }
-
-    private static void end(Path data) throws IOException {
-        FreshSystem.end(data.resolve("0"));
-        FreshSystem.end(data.resolve("1"));
     }
 }

@@ -29,10 +29,12 @@ import java.util.Optional;
  * A Python process that keeps running: reads text, or a workbook with fastexcel (calamine), checks the contract's rules with
  * Polars, and writes good and bad rows as Parquet. CPU time and memory are those of Python alone.
  */
-public final class Polars implements Contestant {
+public class Polars implements Contestant {
     /** The libraries that its contestants import. */
     public static final Map<ContestantKind, List<String>> LIBRARIES = Map.of(
             ContestantKind.POLARS,
+            List.of("polars"),
+            ContestantKind.POLARS_PLAIN,
             List.of("polars"),
             ContestantKind.CALAMINE,
             List.of("fastexcel", "polars", "pyarrow"));
@@ -61,6 +63,23 @@ public final class Polars implements Contestant {
         pid = Long.parseLong(awaitReply()); // python3 can be a wrapper with another id
     }
 
+    /** Reads typed values and writes all rows. */
+    public static final class Plain extends Polars {
+
+        public Plain(ContestantOptions options) throws IOException {
+            super(options);
+        }
+
+        @Override
+        boolean checks() {
+            return false;
+        }
+    }
+
+    boolean checks() {
+        return true;
+    }
+
     /** The message for a machine that lacks what a contestant needs of Python; empty if nothing is missing. */
     public static Optional<String> missing(ContestantKind kind) throws InterruptedException {
         List<String> libraries = LIBRARIES.getOrDefault(kind, List.of());
@@ -87,7 +106,7 @@ public final class Polars implements Contestant {
     @Override
     public Outcome run(CaseData data, Path output) throws IOException {
 
-        String request = request(data).put("output", output.toString()) + "\n";
+        String request = request(data).put("output", output.toString()).put("checks", checks()) + "\n";
         ProcessMeter meter = ProcessMeter.begin(List.of(pid));
         long begin = System.nanoTime();
         requests.write(request);
@@ -123,7 +142,7 @@ public final class Polars implements Contestant {
                 RULES.text());
         RULES.conditions(contract).forEach(request.putObject("rules")::put);
         ofText.conditions(contract).forEach(request.putObject("text_rules")::put);
-        return request.put("workbook", data.isWorkbook())
+        return request.put("case", data.contents().name())
                 .put("delimiter", String.valueOf(contract.csv().delimiter()))
                 .put("decimal_comma", contract.csv().decimalSeparator() == ',')
                 .put("utf8", contract.csv().charset().equals("UTF-8"));

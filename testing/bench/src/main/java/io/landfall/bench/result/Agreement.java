@@ -1,7 +1,11 @@
 package io.landfall.bench.result;
 
+import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.CaseData.Contents;
 import io.landfall.deployer.terminal.Refusal;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,6 +50,27 @@ public final class Agreement {
                 first.get().digest(),
                 good.digest(),
                 first.get().contestant());
+    }
+
+    /**
+     * Checks the sums of Parquet files with the rows that count.
+     *
+     * @throws Refusal if one is not the generator's
+     */
+    public static void checkSums(String contestant, CaseData data, List<String> files)
+            throws IOException, SQLException {
+        new Agreement(data.contents(), data.countingRows())
+                .require(
+                        contestant,
+                        "sums in hundredths",
+                        data.contents().hundredths(),
+                        ParquetDigest.ofSums(files, data),
+                        "the generator");
+    }
+
+    /** Checks a conversion that keeps every row, also bad and repeated ones. */
+    public void checkAllRows(String contestant, ParquetDigest.Rows all) {
+        require(contestant, "rows", contents.rows(), all.rows(), "the generator");
     }
 
     private void require(String contestant, String what, Object expected, Object got, String by) {

@@ -1,6 +1,7 @@
 package io.landfall.bench.result;
 
 import io.landfall.bench.contestant.ContestantKind;
+import io.landfall.bench.data.BenchCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,10 +50,10 @@ public final class BenchmarkTable {
         List<ContestantSummary> all = ContestantSummary.ofCase(summaries, caseName);
         for (ContestantSummary summary : all) {
             if (!summary.contestant().equals(ContestantSummary.OURS)) {
-                rows.add(row(summary, summary.ours(all)));
+                rows.add(peerRow(summary, summary.ours(all)));
                 continue;
             }
-            rows.add(row(summary, Optional.empty()));
+            rows.add(row(summary, Optional.empty(), besidePlain(summary, summaries)));
             Spread settling = summary.further().get("dropToSealedSeconds");
             if (settling != null) {
                 Optional<Spread> cpu = Optional.ofNullable(summary.further().get("dropToSealedCpuSeconds"));
@@ -79,7 +80,27 @@ public final class BenchmarkTable {
         return List.of("Landfall, serial work", "", "", share, "", "", "", verdict);
     }
 
-    private static List<String> row(ContestantSummary summary, Optional<ContestantSummary> ours) {
+    /** Empty unless the case has such a limit, and {@code plain} was measured too. */
+    private static String besidePlain(ContestantSummary ours, List<ContestantSummary> summaries) {
+        Optional<RatioLimit> limit = RatioLimit.find(RatioLimit.BESIDE_PLAIN, ours.caseName(), ours.contestant());
+        return ContestantSummary.ofCase(summaries, BenchCase.PLAIN.word()).stream()
+                .filter(plain -> plain.contestant().equals(ours.contestant()))
+                .findFirst()
+                .map(plain -> ours.wall().times(plain.wall()))
+                .flatMap(wallRatio -> limit.map(one -> ratio(wallRatio) + " × our plain, " + verdict(one, wallRatio)))
+                .orElse("");
+    }
+
+    private static List<String> peerRow(ContestantSummary peer, Optional<ContestantSummary> ours) {
+        Optional<RatioLimit> limit = RatioLimit.find(RatioLimit.FROM_DROP, peer.caseName(), peer.contestant());
+        return row(
+                peer,
+                ours,
+                ours.flatMap(own -> limit.map(one -> verdict(one, own.wall().times(peer.wall()))))
+                        .orElse(""));
+    }
+
+    private static List<String> row(ContestantSummary summary, Optional<ContestantSummary> ours, String verdict) {
         double wallRatio = ours.map(one -> one.wall().times(summary.wall())).orElse(Double.NaN);
         double cpuRatio = ours.map(one -> cpuRatio(one.cpu(), summary)).orElse(Double.NaN);
         return List.of(
@@ -90,9 +111,7 @@ public final class BenchmarkTable {
                 "%.0f".formatted(summary.peak().median() / MEGABYTE),
                 ratio(wallRatio),
                 ratio(cpuRatio),
-                ours.flatMap(any -> RatioLimit.find(RatioLimit.FROM_DROP, summary.caseName(), summary.contestant()))
-                        .map(limit -> verdict(limit, wallRatio))
-                        .orElse(""));
+                verdict);
     }
 
     /** Compares a time of Landfall with each contestant that has one of these limits. */

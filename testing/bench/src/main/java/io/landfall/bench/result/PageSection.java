@@ -3,12 +3,17 @@ package io.landfall.bench.result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A part of the page on performance that a command writes, between two marks. */
 public enum PageSection {
     /** Written by {@code ./landfall bench --write}. */
     RESULTS("bench", "./landfall bench --write"),
+    /** Written by {@code ./landfall bench combine --write}. */
+    COMBINE("combine", "./landfall bench combine --write"),
+    /** Written by {@code ./landfall bench drop --write}. */
+    DROP("drop", "./landfall bench drop --write"),
     /** Written by {@code ./landfall bench scale --write}. */
     SCALE("scale", "./landfall bench scale --write"),
     /** Written by {@code ./landfall bench upload --write}. */
@@ -38,11 +43,9 @@ public enum PageSection {
      * @throws IllegalArgumentException if the page lacks the marks
      */
     String replaced(String page, List<String> lines) {
+        requireMarks(page);
         int from = page.indexOf(begin);
         int to = page.indexOf(end);
-        if (from < 0 || to < from) {
-            throw new IllegalArgumentException("docs/performance.md needs the lines " + begin + " and " + end);
-        }
         return page.substring(0, from + begin.length()) + "\n\n" + String.join("\n", lines) + "\n\n"
                 + page.substring(to);
     }
@@ -53,7 +56,35 @@ public enum PageSection {
      * @throws IllegalArgumentException if it lacks the marks
      */
     public void check(Path page) throws IOException {
-        replaced(Files.readString(page), List.of());
+        requireMarks(Files.readString(page));
+    }
+
+    private void requireMarks(String page) {
+        if (!page.contains(begin) || page.indexOf(end) < page.indexOf(begin)) {
+            throw new IllegalArgumentException("docs/performance.md needs the lines " + begin + " and " + end);
+        }
+    }
+
+    /** The lines that the part has now. */
+    List<String> read(Path file) throws IOException {
+        String page = Files.readString(file);
+        requireMarks(page);
+        return page.substring(page.indexOf(begin) + begin.length(), page.indexOf(end))
+                .strip()
+                .lines()
+                .toList();
+    }
+
+    /** Adds a row of a {@link Comparison} to the part's table, or replaces the row of the same work. */
+    public void writeRow(Path page, String row) throws IOException {
+        List<String> old = read(page);
+        List<String> table = new ArrayList<>(old.isEmpty() ? Comparison.HEAD : old);
+        String work = row.substring(0, row.indexOf('|', 1) + 1);
+        table.replaceAll(line -> line.startsWith(work) ? row : line);
+        if (!table.contains(row)) {
+            table.add(row);
+        }
+        write(page, table);
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.landfall.bench.result;
 
 import io.landfall.bench.contestant.RuleSql;
+import io.landfall.bench.data.CaseData;
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.totals.jdbc.Queries;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -28,19 +29,32 @@ public final class ParquetDigest {
     public record Rows(long rows, String digest) {}
 
     /** Counts and digests the contract's columns in some files or globs. */
-    public static Rows ofRows(List<String> files, DatasetContract contract) throws SQLException {
+    public static Rows ofRows(List<String> files, CaseData data) throws IOException, SQLException {
         if (files.isEmpty()) {
             return new Rows(0, "0");
         }
         String columns =
-                contract.columns().stream().map(ParquetDigest::canonical).collect(Collectors.joining(", "));
-        String sql = "SELECT count(*), coalesce(sum(hash(" + columns + ")), 0)::VARCHAR FROM " + source(files);
+                data.contract().columns().stream().map(ParquetDigest::canonical).collect(Collectors.joining(", "));
+        String sql = "SELECT count(*), coalesce(sum(hash(" + columns + ")), 0)::VARCHAR FROM " + source(files, data);
         try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
             Queries queries = new Queries(connection);
             queries.update("SET memory_limit='2GB'");
             return queries.rows(sql, row -> new Rows(row.getLong(1), row.getString(2)))
                     .get(0);
         }
+    }
+
+    /** A hundred times the sum of each column whose true sum is known. */
+    static Map<String, Long> ofSums(List<String> files, CaseData data) throws IOException, SQLException {
+        Map<String, Long> sums = new TreeMap<>();
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
+            for (String column : data.contents().hundredths().keySet()) {
+                String sql = "SELECT round(100 * sum(%s))::BIGINT FROM %s"
+                        .formatted(Queries.quoted(column), source(files, data));
+                sums.put(column, new Queries(connection).number(sql));
+            }
+        }
+        return sums;
     }
 
     /** Counts bad rows by {@code <column>:<rule>}. */
@@ -52,6 +66,16 @@ public final class ParquetDigest {
         try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
             return new TreeMap<>(new Queries(connection).byFirstColumn(sql, row -> row.getLong(2)));
         }
+    }
+
+    /** A draft chooses the names of its columns, so they are named by their position. */
+    private static String source(List<String> files, CaseData data) throws IOException {
+        if (!data.benchCase().isDrafted()) {
+            return source(files);
+        }
+        return data.contract().columns().stream()
+                .map(column -> Queries.quoted(column.name()))
+                .collect(Collectors.joining(", ", source(files) + " AS stored(", ")"));
     }
 
     private static String source(List<String> files) {

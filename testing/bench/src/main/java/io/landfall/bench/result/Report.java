@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Writes what was measured: every run as JSON, and tables and plot into the page on performance. */
+/** Writes what was measured: every run as JSON, and tables into the page on performance. */
 public final class Report {
     private final Path home;
     private final Measured measured;
@@ -60,14 +60,11 @@ public final class Report {
         say.accept("every run is in " + absolute);
     }
 
-    /** Writes tables and plot into {@code docs/performance.md} and {@code docs/performance.svg}. */
+    /** Writes the tables of the measured cases into {@code docs/performance.md}. */
     public void writePage() throws IOException {
         Path page = home.resolve("docs/performance.md");
-        Path plot = home.resolve("docs/performance.svg");
-        List<String> section = PerformancePage.section(machine(), measured);
-        PageSection.RESULTS.write(page, section);
-        Files.writeString(plot, Plot.svg(ContestantSummary.of(measured.runs()), measured.cases(), measured.scale()));
-        say.accept("tables and plot are in " + page + " and " + plot);
+        PageSection.RESULTS.write(page, PerformancePage.section(PageSection.RESULTS.read(page), machine(), measured));
+        say.accept("the tables are in " + page);
     }
 
     private Machine machine() throws IOException {

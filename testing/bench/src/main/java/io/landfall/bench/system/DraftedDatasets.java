@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.data.BenchCase;
+import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
 import io.landfall.bench.measure.Stopwatch;
 import io.landfall.contract.dataset.Column;
@@ -18,11 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes datasets with the contract that {@code ./landfall draft} writes for a case, plus the checks that all contestants make. */
+/** Makes datasets with the contract that {@code ./landfall draft} writes for a case. A case with bad rows adds the checks that all contestants make. */
 final class DraftedDatasets {
     private static final String BY = "bench";
     private static final String SERIES = "landfall.series";
@@ -41,23 +43,25 @@ final class DraftedDatasets {
     }
 
     /** Puts the contract of a new dataset into force, and returns its id. */
-    String create(BenchCase benchCase) throws IOException, InterruptedException {
+    String create(CaseData data) throws IOException, InterruptedException {
+        BenchCase benchCase = data.benchCase();
         String id = benchCase.dataset() + "-" + ++count;
         Path folder = Files.createDirectories(options.folder().resolve("drafts").resolve(id));
         Path file = folder.resolve(id + ContractReader.SUFFIX);
         String draft = drafts.get(benchCase);
         if (draft == null) {
-            Stopwatch.ofCommand(List.of(
-                    options.home().resolve("landfall").toString(),
-                    "draft",
-                    Generator.sample(benchCase, folder).toString(),
-                    "--yes",
-                    "--out",
-                    file.toString()));
+            List<String> command =
+                    new ArrayList<>(List.of(options.home().resolve("landfall").toString(), "draft"));
+            List<Path> files = benchCase.isDrafted() ? data.files() : List.of(Generator.sample(benchCase, folder));
+            files.forEach(each -> command.add(each.toString()));
+            command.addAll(List.of("--yes", "--out", file.toString()));
+            Stopwatch.ofCommand(command);
             draft = Files.readString(file);
             drafts.put(benchCase, draft);
         }
-        Files.write(file, withChecks(draft, benchCase.contract(), id));
+        Files.write(
+                file,
+                benchCase.isDrafted() ? benchCase.inForce(draft, id) : withChecks(draft, benchCase.contract(), id));
         Path sql = options.datasets().resolve(benchCase.dataset() + ".sql");
         if (Files.exists(sql)) {
             Files.copy(sql, folder.resolve(id + ".sql"));

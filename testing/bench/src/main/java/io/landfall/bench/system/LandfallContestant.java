@@ -3,7 +3,6 @@ package io.landfall.bench.system;
 import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
-import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.ZipComment;
 import io.landfall.bench.measure.DiskCache;
@@ -59,6 +58,7 @@ public final class LandfallContestant implements Contestant {
     private static final List<String> SERIAL_THREADS = List.of("Claim files", "Seal files");
 
     private final boolean forJson;
+    private final boolean withSettling;
     private final Path home;
     private final Path folder;
     private final BenchSystem system;
@@ -71,6 +71,7 @@ public final class LandfallContestant implements Contestant {
     public LandfallContestant(ContestantOptions options) throws IOException, InterruptedException {
         this.home = options.home();
         this.forJson = options.forJson();
+        this.withSettling = options.withSettling();
         this.folder = options.folder();
         this.system = BenchSystem.up(options);
         this.datasets = new DraftedDatasets(options, system.files());
@@ -108,28 +109,32 @@ public final class LandfallContestant implements Contestant {
         try {
             boolean isMerge = data.earlier().isPresent();
             String dataset = newDataset(data);
-            CaseData settling = isMerge ? data : data.other();
-            Pass dropToSealed = toSealed(settling, dataset, false);
-            requireAllRows(settling);
+            Map<String, Double> further = new TreeMap<>();
+            if (withSettling) {
+                CaseData settling = isMerge ? data : data.other();
+                Pass dropToSealed = toSealed(settling, dataset, false);
+                requireAllRows(settling);
+                further.put("dropToSealedSeconds", dropToSealed.seconds());
+                further.put("dropToSealedCpuSeconds", dropToSealed.job().cpuSeconds());
+                if (isMerge) {
+                    delete(dataset);
+                    dataset = newDataset(data);
+                }
+            }
             if (isMerge) {
-                delete(dataset);
-                dataset = newDataset(data);
                 fetch(events.sealedFiles(), output);
             }
             DiskCache.flush();
             Pass complete = toSealed(data, dataset, true);
             fetch(events.sealedFiles(), output);
-            if (isMerge) {
+            if (isMerge || data.contents().repeats() > 0) {
                 CountingRows.keep(History.read(system.files(), dataset).state(), output.resolve("good"));
             }
             delete(dataset);
             Pass released = forJson ? afterLanding(data) : complete;
-            Map<String, Double> further = new TreeMap<>();
             further.put("completeToSealedSeconds", complete.seconds());
             further.put("completeToSealedCpuSeconds", complete.job().cpuSeconds());
             further.put("serialCpuSeconds", complete.serialCpu());
-            further.put("dropToSealedSeconds", dropToSealed.seconds());
-            further.put("dropToSealedCpuSeconds", dropToSealed.job().cpuSeconds());
             further.put("settleSeconds", system.settle().toMillis() / 1e3);
             further.put("dropToLandedSeconds", released.landSeconds());
             further.put("firstSealedSeconds", released.firstSeconds());
@@ -180,7 +185,7 @@ public final class LandfallContestant implements Contestant {
 
     /** For a merge, it has the earlier rows. */
     private String newDataset(CaseData data) throws IOException, InterruptedException {
-        String dataset = datasets.create(BenchCase.named(data.contents().name()).orElseThrow());
+        String dataset = datasets.create(data);
         TimeUnit.MILLISECONDS.sleep(NEW_CONTRACT.toMillis());
         Optional<CaseData> earlier = data.earlier();
         if (earlier.isPresent()) {

@@ -23,16 +23,25 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GeneratorTest {
     private static final long SEED = 7;
 
     @TempDir
     private Path folder;
+
+    static Stream<BenchCase> withRules() {
+        return Stream.of(BenchCase.values()).filter(one -> !one.isDrafted());
+    }
+
+    static Stream<BenchCase> tables() {
+        return withRules().filter(one -> one != BenchCase.MESSY && one != BenchCase.WORKBOOK);
+    }
 
     @Test
     void makesTheSameBytesFromTheSameSeed() throws IOException {
@@ -81,9 +90,7 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            names = {"MESSY", "WORKBOOK"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("tables")
     void knowsHowManyRowsAndBytesItMade(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.001, SEED);
 
@@ -99,7 +106,7 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(BenchCase.class)
+    @MethodSource("withRules")
     void declaresEightRules(BenchCase benchCase) {
         DatasetContract contract =
                 ContractReader.read("test", benchCase.contract().getBytes(StandardCharsets.UTF_8));
@@ -166,9 +173,7 @@ class GeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            names = {"MESSY", "WORKBOOK"},
-            mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("tables")
     void hasTheColumnsOfItsContractInTheirOrder(BenchCase benchCase) throws IOException {
         CaseData data = new Generator(folder).data(benchCase, 0.0001, SEED);
 

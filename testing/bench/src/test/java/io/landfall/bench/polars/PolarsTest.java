@@ -9,6 +9,7 @@ import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
+import io.landfall.bench.result.Agreement;
 import io.landfall.bench.result.ParquetDigest;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class PolarsTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"MESSY", "MERGE"})
-    void rejectsTheRowsThatTheGeneratorMadeBad(BenchCase benchCase) throws Exception {
+    void storesTheRowsThatTheGeneratorMadeGood(BenchCase benchCase) throws Exception {
         if (Polars.missing(ContestantKind.CALAMINE).isPresent()) {
             String reason =
                     "the contestants polars and calamine need python3 with fastexcel, polars and pyarrow (conda-forge)";
@@ -47,11 +48,13 @@ class PolarsTest {
         try (Polars polars = new Polars(new ContestantOptions(folder, folder, folder, 2))) {
             Outcome outcome = polars.run(data, folder);
 
-            assertThat(ParquetDigest.ofRejects(outcome.bad()))
-                    .hasSizeGreaterThanOrEqualTo(benchCase == BenchCase.WORKBOOK ? 8 : 1)
-                    .isEqualTo(data.contents().rejects());
-            assertThat(ParquetDigest.ofRows(outcome.good(), data.contract()).rows())
-                    .isEqualTo(data.contents().good());
+            if (!benchCase.isDrafted()) {
+                assertThat(ParquetDigest.ofRejects(outcome.bad()))
+                        .hasSizeGreaterThanOrEqualTo(benchCase == BenchCase.WORKBOOK ? 8 : 1)
+                        .isEqualTo(data.contents().rejects());
+            }
+            Agreement.checkSums("polars", data, outcome.good());
+            assertThat(ParquetDigest.ofRows(outcome.good(), data).rows()).isEqualTo(data.countingRows());
         }
     }
 }

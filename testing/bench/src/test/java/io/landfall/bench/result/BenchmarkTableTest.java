@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.bench.data.CaseData.Contents;
 import io.landfall.deployer.terminal.Refusal;
-import java.io.StringReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import javax.xml.parsers.DocumentBuilderFactory;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
-import org.w3c.dom.Document;
-import org.xml.sax.InputSource;
+import org.junit.jupiter.api.io.TempDir;
 
 class BenchmarkTableTest {
     private final List<RunResult> runs = new ArrayList<>();
@@ -96,19 +97,52 @@ class BenchmarkTableTest {
     }
 
     @Test
-    void drawsABarForEveryContestantAsLongAsItsMedian() throws Exception {
-        String svg = Plot.svg(ContestantSummary.of(runs), List.of("big"), 1);
+    void comparesAnExportWithOurOwnPlainIfThatRan() {
+        runs.add(run("export", "landfall", 8));
+        runs.add(run("plain", "polars", 1));
+        assertThat(BenchmarkTable.text(ContestantSummary.of(runs), "export").get(1))
+                .doesNotContain("≤");
 
-        Document document =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-        var bars = document.getElementsByTagName("rect");
-        assertThat(bars.getLength()).isEqualTo(4); // and the ground
-        double ours = width(bars.item(1));
-        assertThat(width(bars.item(3)) / ours).isBetween(10 / 7.0 - 0.01, 10 / 7.0 + 0.01);
+        runs.add(run("plain", "landfall", 5));
+
+        assertThat(BenchmarkTable.text(ContestantSummary.of(runs), "export").get(1))
+                .endsWith("1.60 × our plain, ≤ 1.50 missed");
     }
 
-    private static double width(org.w3c.dom.Node bar) {
-        return Double.parseDouble(bar.getAttributes().getNamedItem("width").getNodeValue());
+    private static RunResult run(String caseName, String contestant, double seconds) {
+        return new RunResult(caseName, contestant, 1, false, seconds, seconds, 0, 99, 1, "d", Map.of());
+    }
+
+    @Test
+    void keepsTheTablesOfCasesThatWereNotMeasured() {
+        List<String> old = List.of("### big: old title", "", "old big", "", "### mid: kept", "", "old mid");
+        runs.add(run("plain", "landfall", 5));
+
+        List<String> lines = PerformancePage.section(
+                old, new Machine(2, 0, "Linux", "Java", "abc", Map.of()), new Report.Measured(1, 1, runs));
+
+        assertThat(lines).doesNotContain("old big").endsWith("", "### mid: kept", "", "old mid");
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("###"))
+                .map(line -> line.split(":", 2)[0])
+                .containsExactly("### plain", "### big", "### mid");
+    }
+
+    @Test
+    void replacesOnlyTheRowOfTheSameWork(@TempDir Path folder) throws IOException {
+        PageSection section = PageSection.COMBINE;
+        Path page = Files.writeString(folder.resolve("page.md"), section.begin() + "\n" + section.end());
+        Spread two = new Spread(2, 2, 2);
+
+        section.writeRow(page, new Comparison("a", 1, two, "peer", two).row(OptionalDouble.empty()));
+        section.writeRow(page, new Comparison("a b", 1, two, "peer", two).row(OptionalDouble.of(1)));
+        section.writeRow(page, new Comparison("a", 3, new Spread(5, 4, 6), "peer", two).row(OptionalDouble.of(2)));
+
+        assertThat(section.read(page))
+                .hasSize(4)
+                .endsWith(
+                        "| a | 3 | 5.00 s  (4.00–6.00) | peer | 2.00 s  (2.00–2.00) | 2.50 | ≤ 2.00 missed |",
+                        "| a b | 1 | 2.00 s  (2.00–2.00) | peer | 2.00 s  (2.00–2.00) | 1.00 | ≤ 1.00 held |");
     }
 
     @Test

@@ -21,7 +21,7 @@ class MergeCaseTest {
         try (DuckDb duckDb = new DuckDb(new ContestantOptions(folder, folder, folder, 1))) {
             Outcome outcome = duckDb.run(data, folder.resolve("output"));
 
-            assertThat(ParquetDigest.ofRows(outcome.good(), data.contract()).rows())
+            assertThat(ParquetDigest.ofRows(outcome.good(), data).rows())
                     .isEqualTo(data.countingRows())
                     .isBetween(20_870L, 20_900L);
             assertThat(ParquetDigest.ofRejects(outcome.bad()))
