@@ -86,7 +86,7 @@ final class SalesFiles {
     private record Period(LocalDate start, int days, long first, long count) {}
 
     private void writeShops() throws IOException {
-        long each = rows / (MONTHS * SHOPS.size());
+        long each = rows / MONTHS / SHOPS.size();
         for (int month = 0; month < MONTHS; month++) {
             LocalDate start = newYear.plusMonths(month);
             for (String shop : SHOPS) {
