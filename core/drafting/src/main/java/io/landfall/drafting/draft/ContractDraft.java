@@ -78,10 +78,10 @@ public record ContractDraft(
      */
     public static ContractDraft of(List<SourceFile> files, String dataset, String charset, Questions questions)
             throws IOException {
-        List<FileSample> samples = new ArrayList<>();
-        for (SourceFile file : files) {
-            samples.add(FileSample.read(file, charset, SampleSize.ALL, List.of()));
-        }
+        SampleSize size = SampleSize.allOf(
+                files.size(),
+                files.stream().mapToLong(file -> file.original().length()).sum());
+        List<FileSample> samples = FileThreads.each(files, file -> FileSample.read(file, charset, size, List.of()));
         String stem = SectionsDraft.fits(samples)
                 ? SectionsDraft.nameOfForm(samples.get(0))
                 : FileKind.stem(files.get(0).name());
@@ -177,19 +177,30 @@ public record ContractDraft(
         DatasetContract contract = DraftYaml.read(yaml);
         List<ContractTrial> trials = new ArrayList<>();
         Map<String, Message> waiting = new LinkedHashMap<>();
-        Decisions.Asker assume = question -> {
-            waiting.putIfAbsent(question.id(), question.text());
-            return Decisions.Asker.ASSUME.ask(question);
-        };
         Map<SourceFile, Inspection> inspections = new HashMap<>();
-        for (SourceFile file : files) {
-            trials.add(assuming(contract, file, Map.of(), assume, found -> {
-                inspections.put(file, found);
-                return ContractTrial.of(contract, file, found, 0);
-            }));
+        for (Tried each : FileThreads.each(files, file -> tried(contract, file))) {
+            trials.add(each.trial());
+            inspections.put(each.file(), each.inspection());
+            each.asked().forEach(question -> waiting.putIfAbsent(question.id(), question.text()));
         }
         return new ContractDraft(
                 yaml, contract, trials, List.copyOf(waiting.values()), List.of(), inspections, any -> List.of());
+    }
+
+    private record Tried(SourceFile file, Inspection inspection, ContractTrial trial, List<Question> asked) {}
+
+    private static Tried tried(DatasetContract contract, SourceFile file) throws IOException {
+        List<Question> asked = new ArrayList<>();
+        Decisions.Asker assume = question -> {
+            asked.add(question);
+            return Decisions.Asker.ASSUME.ask(question);
+        };
+        return assuming(
+                contract,
+                file,
+                Map.of(),
+                assume,
+                found -> new Tried(file, found, ContractTrial.of(contract, file, found, 0), asked));
     }
 
     /** A file as it would land, with the likeliest answer to each question. Its layout is not searched again after a trial. */

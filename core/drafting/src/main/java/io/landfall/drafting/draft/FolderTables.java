@@ -32,7 +32,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files of a folder, sorted by the kinds of their tables. It reads every header, and of the values 4 MB in all, but at least 8 KB
- * and 120 lines of each file. A single file is read whole.
+ * and 120 lines of each file. Of a single file, all rows count.
  *
  * @param kinds the one with the most files first
  * @param unfit the files that should be tables, and can't be read
@@ -49,9 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> others) {
     private static final Logger LOG = LoggerFactory.getLogger(FolderTables.class);
-
-    /** Each thread may hold a whole workbook. */
-    private static final int MAX_THREADS = 4;
 
     private static final int MAX_FIRST_LINE = 8 << 10;
 
@@ -184,8 +180,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
     private static List<FileSample> samples(List<SourceFile> files, List<Mark> marks, List<Unfit> unfit)
             throws InterruptedIOException {
         SampleSize size = SampleSize.amongFiles(files.size());
-        ExecutorService threads = Executors.newFixedThreadPool(
-                Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+        ExecutorService threads = FileThreads.start();
         try {
             List<Future<FileSample>> reading = start(files, size, marks, threads);
             List<FileSample> samples = new ArrayList<>();
@@ -238,7 +233,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
 
     /** Its bytes; empty unless the file is a text with a short one. */
     private static String firstLine(SourceFile file) {
-        if (!FileKind.of(file.name()).extension().matches("(?i)csv|tsv|txt")) {
+        if (!FileThreads.isText(file)) {
             return "";
         }
         try (InputStream in = Channels.newInputStream(file.original().open())) {

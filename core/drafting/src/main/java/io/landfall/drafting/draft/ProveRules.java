@@ -1,14 +1,13 @@
 package io.landfall.drafting.draft;
 
-import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.drafting.sample.FileSample;
 import io.landfall.drafting.series.SeenFile;
 import io.landfall.drafting.trial.ContractTrial;
-import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.validation.RuleScreen;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,32 +22,39 @@ final class ProveRules {
 
     /** The formulas that no valid row breaks; none if not all rows can be read. */
     static List<String> holding(List<String> rules, ContractDraft draft, List<SeenFile> files) {
-        DatasetContract contract = draft.contract();
-        List<String> left = new ArrayList<>(rules);
-        List<SourceFile> rest = files.stream()
+        List<FileSample> rest = files.stream()
                 .filter(file -> !file.isWhole())
-                .map(file -> file.sample().file())
+                .map(SeenFile::sample)
                 .toList();
+        long bytes = rest.stream()
+                .filter(file -> file.allRows().isEmpty())
+                .mapToLong(file -> file.file().original().length())
+                .sum();
+        if (bytes > MAX_BYTES) {
+            return List.of();
+        }
+        List<String> left = new CopyOnWriteArrayList<>(rules);
         try {
-            long bytes = 0;
-            for (SourceFile file : rest) {
-                bytes += file.original().length();
-            }
-            for (SourceFile file : rest) {
-                if (left.isEmpty() || bytes > MAX_BYTES) {
-                    return List.of();
+            FileThreads.each(rest.stream().map(FileSample::file).toList(), file -> {
+                if (!left.isEmpty()) {
+                    ContractTrial.validate(
+                            draft.contract(), file, draft.landed(file), batch -> left.removeAll(broken(left, batch)));
                 }
-                ContractTrial.validate(
-                        contract, file, draft.landed(file), batch -> left.removeIf(rule -> breaks(batch, rule)));
-            }
+                return file;
+            });
         } catch (IOException e) {
-            LOG.info("the draft of {} gets no rules, since a file can't be read: {}", contract.dataset(), e.toString());
+            LOG.info(
+                    "the draft of {} gets no rules, since a file can't be read: {}",
+                    draft.contract().dataset(),
+                    e.toString());
             return List.of();
         }
         return List.copyOf(left);
     }
 
-    private static boolean breaks(TypedBatch batch, String rule) {
-        return !new RuleScreen(batch.context().contract(), List.of(rule)).passes(batch);
+    private static List<String> broken(List<String> rules, TypedBatch batch) {
+        return rules.stream()
+                .filter(rule -> !new RuleScreen(batch.context().contract(), List.of(rule)).passes(batch))
+                .toList();
     }
 }

@@ -55,7 +55,8 @@ public record Excerpt(List<Row> head, List<Row> tail, boolean isWhole, long rows
         return toEnd ? read : new Excerpt(read.head, List.of(), read.isWhole, read.rows);
     }
 
-    Grid grid() {
+    /** The rows of the head. */
+    public Grid grid() {
         return taker -> {
             for (Row row : head) {
                 if (!taker.take(row)) {

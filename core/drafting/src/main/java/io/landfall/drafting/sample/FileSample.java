@@ -8,9 +8,11 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.drafting.value.ColumnProfile;
+import io.landfall.drafting.value.ColumnTypes;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.ContentLimits;
@@ -26,6 +28,7 @@ import io.landfall.reading.mark.MarkedSheets;
 import io.landfall.rows.inspection.ZipContent;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -42,6 +45,7 @@ import java.util.stream.Stream;
 public final class FileSample {
     public static final int MAX_COLUMNS = 5_000;
     private static final int MAX_MEMBERS = 100;
+    private static final int KEPT_CHARACTERS = 2 << 20;
     private static final int MIN_EXAMINED = 200;
     private static final int MIN_EXAMINED_OF_SAMPLE = 10;
 
@@ -60,11 +64,18 @@ public final class FileSample {
     private final List<FileSample> sections = new ArrayList<>();
     private Optional<FoundSections.Head> section = Optional.empty();
     private int levels;
+
+    /** Whether the unusual rows of a {@link ShortText} are enough to change the kind of a column. */
+    private boolean hasCloseKind;
+
     /** The table whose header it has got. */
     private Optional<FoundTable> firstPart = Optional.empty();
 
     private Optional<DateOrder> order = Optional.empty();
     private Optional<LocalDate> dateOfPath;
+
+    /** Present if only a {@link ShortText} was examined of a text whose rows would all have been kept. */
+    private Optional<Grid> allRows = Optional.empty();
 
     /** One table; a workbook may have several alike. */
     public record Table(FoundTable found, List<ColumnProfile> columns, Excerpt rows) {}
@@ -110,7 +121,14 @@ public final class FileSample {
                     add(FoundTable.of(format, sheet, size.amongSheets(sheets.size()), decisions));
                 }
             } else {
-                add(FoundTable.of(container, entry, FileKind.of(file.name()), charset, size, decisions));
+                FoundTable.Opened opened =
+                        FoundTable.of(container, entry, FileKind.of(file.name()), charset, size, decisions);
+                add(opened);
+                if (container.kind() == Container.Kind.PLAIN && container.length() <= KEPT_CHARACTERS) {
+                    allRows = opened.shortText()
+                            .map(text -> text.allRows(() ->
+                                    Channels.newInputStream(file.original().open())));
+                }
                 addChannels(container, entry, decisions);
             }
             companions = DraftCompanion.of(
@@ -139,7 +157,8 @@ public final class FileSample {
     /** Reads a file with the likeliest answer to each question. */
     public static FileSample read(SourceFile file, String charset, SampleSize size, List<Mark> marks)
             throws IOException {
-        return new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty());
+        FileSample sample = new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty());
+        return sample.hasCloseKind && !size.equals(size.wider()) ? read(file, charset, size.wider(), marks) : sample;
     }
 
     /** Reads a file whose first line is that of this one. */
@@ -237,7 +256,7 @@ public final class FileSample {
     }
 
     /** Of a zip, the likely table with the most bytes at its start. */
-    private static int largestTable(Container container, List<Mark> marks) throws IOException {
+    static int largestTable(Container container, List<Mark> marks) throws IOException {
         List<Container.Entry> entries = MarkedSheets.entries(ZipContent.likelyTables(container.entries()), marks);
         if (entries.isEmpty()) {
             throw new UnreadableFileException("no-entries", Message.of("zip.empty"));
@@ -286,7 +305,7 @@ public final class FileSample {
         if (unpivots) {
             unpivot(periods(table), ofField, profiles);
         }
-        Excerpt.Builder kept = new Excerpt.Builder(size.isAll() ? SampleSize.COMPARED.bytes() / 4 : Long.MAX_VALUE);
+        Excerpt.Builder kept = new Excerpt.Builder(size.isAll() ? KEPT_CHARACTERS : Long.MAX_VALUE);
         opened.rows().read(row -> {
             if (tables.isEmpty() && firstRows.size() < UnreadValues.MAX_ROWS) {
                 firstRows.add(row);
@@ -304,11 +323,21 @@ public final class FileSample {
         for (ColumnProfile column : profiles) {
             column.settle();
             column.isQuoted = opened.quoted().contains(column.header);
-            column.isCut = !opened.end().isWhole();
+            column.isCut = !opened.end().isWhole() || opened.shortText().isPresent();
+            if (opened.shortText().isPresent()) {
+                hasCloseKind |= ColumnTypes.isCloseToOtherKind(column);
+                if (column.field >= 0 && opened.shortText().get().isRepeated(column.field)) {
+                    column.addRepetition();
+                }
+            }
             column.isHeldAsText = column.cells.isAll(CellType.TEXT)
                     && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4));
         }
-        tables.add(new Table(table, profiles, kept.build().endingAs(opened.end())));
+        Excerpt rows = kept.build().endingAs(opened.end());
+        tables.add(new Table(
+                table,
+                profiles,
+                opened.shortText().map(text -> text.ofWhole(rows)).orElse(rows)));
     }
 
     /** Landing leaves such a line out. The first rows of a long file may still have it. */
@@ -372,6 +401,10 @@ public final class FileSample {
         return file;
     }
 
+    List<Mark> marks() {
+        return marks;
+    }
+
     public String name() {
         return file.name();
     }
@@ -401,6 +434,11 @@ public final class FileSample {
     /** Whether it has all rows of the file. */
     boolean isWhole() {
         return tables.stream().allMatch(table -> table.rows().isWhole());
+    }
+
+    /** Reads all rows of its only table again, if it lacks some of them and the file is not large. */
+    public Optional<Grid> allRows() {
+        return allRows;
     }
 
     /** Whether it is one of several files of a folder, and no one chose it. */

@@ -84,8 +84,14 @@ public record FoundTable(
      * @param end what is known of the others
      * @param levels of groups above its rows
      * @param quoted the fields that JSON has as strings, beside others with numbers
+     * @param shortText present if the rows are those of one
      */
-    record Opened(FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted) {}
+    record Opened(
+            FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted, Optional<ShortText> shortText) {
+        Opened(FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted) {
+            this(table, rows, end, levels, quoted, Optional.empty());
+        }
+    }
 
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
         List<SheetHead> blocks = GuessedSheets.blocks(sheet, decisions);
@@ -157,6 +163,13 @@ public record FoundTable(
         if (records.isPresent()) {
             return records(container, entry, records.get(), size);
         }
+        Optional<ShortText> shortText = size.isAll() && decisions.marks().isEmpty()
+                ? ShortText.of(container, entry, charset, size, decisions)
+                : Optional.empty();
+        if (shortText.isPresent()) {
+            return new Opened(
+                    framed(format, shortText.get().head()), shortText.get().rows(), NO_END, 0, List.of(), shortText);
+        }
         Optional<TextEnds> ends =
                 size.isAll() || !Mark.Kind.TRANSPOSED.among(decisions.marks()).isEmpty()
                         ? Optional.empty()
@@ -164,17 +177,6 @@ public record FoundTable(
         TextHead head =
                 TextHead.guess(ends.map(TextEnds::head).orElse(() -> container.open(entry)), charset, decisions);
         Frame frame = head.frame();
-        Syntax syntax = head.text().syntax();
-        CsvDialect dialect = CsvDialect.DEFAULT.in(head.text().charset());
-        FoundTable table = framed(
-                format,
-                syntax.delimiter() == '\t' || syntax.delimiter() > ' '
-                        ? dialect.withSigns(syntax.delimiter(), syntax.quote(), syntax.escape())
-                        : dialect.withSigns('\t', '"', CsvDialect.NONE),
-                frame,
-                List.of(),
-                "",
-                TitleParameters.of(frame.titles()));
         Excerpt read = ends.isEmpty()
                 ? NO_END
                 : ends.get()
@@ -182,11 +184,25 @@ public record FoundTable(
         Grid body = head.columns().of(ends.isEmpty() ? head.text().grid(frame.bodyLine()) : read.grid());
         Lines lines = TableFinder.lines(body, frame, decisions.marks());
         return new Opened(
-                table.withTotals(body, lines),
+                framed(format, head).withTotals(body, lines),
                 FilledRows.of(TableFinder.withoutSkipped(body, lines), frame, lines, decisions),
                 read,
                 lines.groups().size(),
                 List.of());
+    }
+
+    private static FoundTable framed(FileFormat format, TextHead head) {
+        Syntax syntax = head.text().syntax();
+        CsvDialect dialect = CsvDialect.DEFAULT.in(head.text().charset());
+        return framed(
+                format,
+                syntax.delimiter() == '\t' || syntax.delimiter() > ' '
+                        ? dialect.withSigns(syntax.delimiter(), syntax.quote(), syntax.escape())
+                        : dialect.withSigns('\t', '"', CsvDialect.NONE),
+                head.frame(),
+                List.of(),
+                "",
+                TitleParameters.of(head.frame().titles()));
     }
 
     private static FoundTable framed(

@@ -67,6 +67,10 @@ final class TextEnds {
         return Arrays.copyOf(text, end + (TextCharset.hasMarkOfUtf16(text, text.length) ? end % 2 : 0));
     }
 
+    boolean isWhole() {
+        return isWhole;
+    }
+
     TextSource.Bytes head() {
         return () -> new ByteArrayInputStream(head);
     }

@@ -45,7 +45,7 @@ public record DraftKey(List<String> columns, boolean isStated, boolean isPerSend
         if (given.isPresent()) {
             return new DraftKey(given.get(), !given.get().isEmpty(), false);
         }
-        if (files.size() < 2 || !files.stream().allMatch(SeenFile::isWhole)) {
+        if (files.size() < 2 || !files.stream().allMatch(SeenFile::canBeProven)) {
             return NONE;
         }
         return contract.columns().stream()
@@ -54,9 +54,14 @@ public record DraftKey(List<String> columns, boolean isStated, boolean isPerSend
                 .sorted(Comparator.comparing(column -> !isCalledSo(column)))
                 .filter(column -> files.stream().allMatch(file -> identifiesRows(file, column)))
                 .filter(column -> holdsAcross(contract, files, senders, column.name()))
+                .filter(column -> areWhole(files) || ProveKey.holds(column.name(), files, senders))
                 .findFirst()
                 .map(column -> new DraftKey(List.of(column.name()), false, false))
                 .orElse(NONE);
+    }
+
+    private static boolean areWhole(List<SeenFile> files) {
+        return files.stream().allMatch(SeenFile::isWhole);
     }
 
     public static Optional<List<String>> stated(DatasetContract contract, Stated stated) {
@@ -170,6 +175,9 @@ public record DraftKey(List<String> columns, boolean isStated, boolean isPerSend
     DraftKey among(List<SeenFile> files, DraftSenders senders) {
         if (columns.isEmpty() || senders.edits().isEmpty()) {
             return this;
+        }
+        if (!isStated && !areWhole(files)) {
+            return new DraftKey(columns, false, ProveKey.isShared(columns.get(0), files, senders));
         }
         Map<Long, String> owners = new HashMap<>();
         for (SeenFile file : files) {

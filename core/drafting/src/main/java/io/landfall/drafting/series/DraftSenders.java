@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -217,10 +218,15 @@ public final class DraftSenders {
 
     private static DraftSenders byColumn(List<SeenFile> files, Column column) {
         boolean isConstant = files.stream()
-                .allMatch(file -> file.has(column.name())
-                        && file.isWhole()
-                        && file.sample().rows() > 1
-                        && Set.copyOf(file.texts(column.name())).size() == 1);
+                        .allMatch(file -> file.has(column.name())
+                                && file.canBeProven()
+                                && file.sample().rows() > 1
+                                && Set.copyOf(file.texts(column.name())).size() == 1)
+                && files.stream()
+                        .allMatch(file -> LongStream.of(file.textHashes(column.name()))
+                                        .distinct()
+                                        .count()
+                                == 1);
         return new DraftSenders(
                 isConstant ? grouped(files, file -> file.texts(column.name()).get(0)) : Map.of(),
                 name -> new TreeMap<>(Map.of("column", column.name(), "equalTo", name)));

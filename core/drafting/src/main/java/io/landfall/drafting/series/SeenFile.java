@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.drafting.column.DraftColumns;
 import io.landfall.drafting.sample.FileSample;
+import io.landfall.drafting.sample.SomeRows;
 import io.landfall.drafting.value.ColumnProfile;
 import io.landfall.drafting.value.Readings;
 import io.landfall.format.record.Row;
@@ -17,6 +18,7 @@ import io.landfall.format.value.WrittenTime;
 import io.landfall.reading.row.CellKind;
 import io.landfall.rows.series.Revision;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows that were read of a file, in the columns of its draft. */
 public final class SeenFile {
+    /** The hash of an empty text. */
+    static final long BLANK = 1;
+
     private static final Pattern CLOCK = Pattern.compile("(?<=.{8})[T ]\\d\\d?:\\d\\d.*");
     private static final Pattern YEAR = Pattern.compile("(?<!\\d)(19|20)\\d\\d(?!\\d)");
     private static final long NO_DAY = Long.MIN_VALUE;
@@ -47,6 +52,7 @@ public final class SeenFile {
     private final Map<String, Optional<LocalDate>> days = new HashMap<>();
     private final Optional<Span> span;
     private final Map<String, long[]> cellsOfColumns = new HashMap<>();
+    private final Map<String, long[]> textHashes = new HashMap<>();
     private final Map<List<String>, long[]> hashes = new HashMap<>();
     private final Map<List<String>, Integer> distinct = new HashMap<>();
     private final Map<String, Boolean> compared = new HashMap<>();
@@ -102,8 +108,69 @@ public final class SeenFile {
         return isWhole() ? this : new SeenFile(sample, sample.withMoreRows(), columns, contract);
     }
 
+    /**
+     * The same file with one in so many of its dated rows. A row is chosen by its time and its sums, so that each file that has it
+     * keeps it.
+     */
+    SeenFile thinned(long oneIn) throws IOException {
+        Optional<ColumnProfile> time = time().flatMap(name -> columns.in(tables.get(0), name));
+        List<ColumnProfile> sums = contract.overview().sums().stream()
+                .flatMap(name -> columns.in(tables.get(0), name).stream())
+                .toList();
+        if (time.isEmpty() || sums.isEmpty()) {
+            return withMoreRows();
+        }
+        Optional<FileSample.Table> some = SomeRows.of(sample, row -> {
+            long hash = hash(row.text(time.get().field));
+            for (ColumnProfile sum : sums) {
+                hash = 31 * hash + hash(row.text(sum.field));
+            }
+            return hash % oneIn == 0 && day(row, time.get()).isPresent();
+        });
+        if (some.isEmpty()) {
+            return withMoreRows();
+        }
+        SeenFile thinned = new SeenFile(sample, List.of(some.get()), columns, contract);
+        // Only consecutive rows show that a column numbers the lines.
+        contract.columns().forEach(column -> thinned.compared.put(column.name(), isCompared(column)));
+        return thinned;
+    }
+
     public boolean isWhole() {
         return tables.stream().allMatch(table -> table.rows().isWhole());
+    }
+
+    /** Whether it is whole, or the rest can be read for {@link #textHashes}. */
+    boolean canBeProven() {
+        return isWhole() || sample.allRows().isPresent();
+    }
+
+    /** For all rows of a file that {@link #canBeProven}, a hash of the text in a column that it {@link #has}. */
+    long[] textHashes(String column) {
+        return textHashes.computeIfAbsent(column, any -> {
+            LongStream.Builder all = LongStream.builder();
+            for (FileSample.Table table : tables) {
+                int field = columns.in(table, column).orElseThrow().field;
+                try {
+                    sample.allRows().orElseGet(table.rows()::grid).read(row -> {
+                        all.add(hash(row.text(field)));
+                        return true;
+                    });
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+            return all.build().toArray();
+        });
+    }
+
+    private static long hash(String text) {
+        long hash = BLANK;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash + text.charAt(i)) * 0x9E3779B97F4A7C15L;
+            hash ^= hash >>> Integer.SIZE;
+        }
+        return hash;
     }
 
     /** Of the first and the last rows, unless it is whole. Empty if they have no dates. */

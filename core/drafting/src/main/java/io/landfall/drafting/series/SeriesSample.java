@@ -1,5 +1,6 @@
 package io.landfall.drafting.series;
 
+import io.landfall.drafting.sample.SomeRows;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -23,6 +24,11 @@ record SeriesSample(List<List<SeenFile>> ofSenders, boolean isAll) {
     private static final int MAX_FILES = 40;
     private static final int MAX_OTHER_NAMES = 10;
     private static final int MAX_READ_AGAIN = 3;
+
+    /** About so many rows are compared of a file that is too long to be read whole. */
+    private static final int THINNED_ROWS = 10_000;
+
+    private static final int THINNED_BYTES = 2 << 20;
 
     /** A file is compared with so many before it. */
     private static final int MAX_NEIGHBOURS = 6;
@@ -53,9 +59,7 @@ record SeriesSample(List<List<SeenFile>> ofSenders, boolean isAll) {
         if (2 * goingOn.size() >= sorted.size() - bySender(files, senders).size()
                 && goingOn.stream().anyMatch(at -> !sorted.get(at).isWhole())) {
             // The first rows of two long exports may have no day in common.
-            for (SeenFile file : last(neighbours(sorted, goingOn), MAX_READ_AGAIN)) {
-                taken.add(file.withMoreRows());
-            }
+            taken.addAll(readAgain(last(neighbours(sorted, goingOn), MAX_READ_AGAIN)));
         } else if (sorted.size() <= MAX_FILES) {
             taken.addAll(sorted);
         } else {
@@ -69,6 +73,24 @@ record SeriesSample(List<List<SeenFile>> ofSenders, boolean isAll) {
         return new SeriesSample(
                 bySender(taken, senders),
                 taken.size() == sorted.size() && taken.stream().allMatch(SeenFile::isWhole));
+    }
+
+    private static List<SeenFile> readAgain(List<SeenFile> files) throws IOException {
+        boolean areThinned = files.stream().anyMatch(file -> SomeRows.areNeededOf(file.sample()))
+                && files.stream().allMatch(file -> SomeRows.canBeReadOf(file.sample()));
+        long oneIn = 1
+                + files.stream()
+                        .map(SeenFile::sample)
+                        .mapToLong(file -> Math.max(
+                                file.rows() / THINNED_ROWS,
+                                file.file().original().length() / THINNED_BYTES))
+                        .max()
+                        .orElse(0);
+        List<SeenFile> longer = new ArrayList<>();
+        for (SeenFile file : files) {
+            longer.add(areThinned ? file.thinned(oneIn) : file.withMoreRows());
+        }
+        return longer;
     }
 
     private static List<List<SeenFile>> bySender(List<SeenFile> files, DraftSenders senders) {

@@ -162,6 +162,11 @@ public final class ColumnProfile {
         count(Sign.EMPTY, true);
     }
 
+    /** Notes that two cells are equal, which may not have been added. */
+    public void addRepetition() {
+        unique = false;
+    }
+
     private void add(String cell, CellType type) {
         if (++seen > examined && seen % EVERY != 0 && (shapes.size() >= maxShapes || !shapes.add(shape(cell)))) {
             return;

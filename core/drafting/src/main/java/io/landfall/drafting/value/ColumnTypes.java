@@ -81,6 +81,15 @@ public final class ColumnTypes {
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, column.header));
     }
 
+    /** Whether numbers or times are so mixed with other values that only a large sample shows the kind of a column. */
+    public static boolean isCloseToOtherKind(ColumnProfile column) {
+        long values = column.count(Sign.VALUE) - column.count(Sign.MISSING_WORD);
+        long typed = Math.max(
+                column.count(Sign.NUMBER),
+                column.count(Sign.DATE) + column.count(Sign.TIMESTAMP) + column.count(Sign.CLOCK));
+        return 4 * typed > values && 2 * FEW * (values - typed) > values;
+    }
+
     /** So many of its values must have the type of a column. */
     static long mostOf(long values) {
         return values - values / FEW;

@@ -50,6 +50,16 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
 
     /** Finds them without a contract. */
     public static TextHead guess(TextSource.Bytes bytes, String charset, Decisions decisions) throws IOException {
+        TextSource text = MarkedText.transposed(likeliest(bytes, charset, decisions), decisions.marks());
+        Optional<TextHead> given = MarkedText.head(text, decisions.marks());
+        text = given.isPresent()
+                ? repaired(given.get().text(), given.get().frame(), false)
+                : repaired(text, GuessedHeader.assumed(rows(text.grid(1))), false);
+        return new TextHead(text, SpannedNames.addTo(frame(text, decisions)), 1, false).marked(decisions);
+    }
+
+    /** The text with its likeliest charset and delimiter. */
+    public static TextSource likeliest(TextSource.Bytes bytes, String charset, Decisions decisions) throws IOException {
         TextSource plain = new TextSource(
                 bytes,
                 charset.equals(CsvDialect.FIND_CHARSET)
@@ -57,12 +67,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
                         : marked(bytes, charset),
                 Syntax.of(CsvDialect.DEFAULT),
                 CsvDialect.DEFAULT);
-        TextSource text = MarkedText.transposed(MarkedText.likeliest(plain, decisions.marks()), decisions.marks());
-        Optional<TextHead> given = MarkedText.head(text, decisions.marks());
-        text = given.isPresent()
-                ? repaired(given.get().text(), given.get().frame(), false)
-                : repaired(text, GuessedHeader.assumed(rows(text.grid(1))), false);
-        return new TextHead(text, SpannedNames.addTo(frame(text, decisions)), 1, false).marked(decisions);
+        return MarkedText.likeliest(plain, decisions.marks());
     }
 
     /** The text with the grammar of quotes that suits a frame; see {@link StrayQuotes#repair}. */

@@ -102,13 +102,22 @@ public final class TableFinder {
 
     /** Which lines are no rows, below a frame that was found without a contract. */
     public static Lines lines(Grid body, Frame frame, List<Mark> marks) throws IOException {
+        return lines(body, frame, marks, false);
+    }
+
+    /** The same for a body that lacks rows, so that its total can't agree. */
+    public static Lines linesOfSample(Grid body, Frame frame) throws IOException {
+        return lines(body, frame, List.of(), true);
+    }
+
+    private static Lines lines(Grid body, Frame frame, List<Mark> marks, boolean sampled) throws IOException {
         return BodyReading.of(
                         SpannedNames.withTotalsInPlace(body, frame),
                         frame,
                         frame.shape(),
                         new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks),
                         new LineDecisions(),
-                        false,
+                        sampled,
                         FormLines.kept(body, frame))
                 .account()
                 .lines(frame);
