@@ -29,6 +29,7 @@ final class JsonLineShape {
     private final int[] fields;
     private final int[] starts;
     private final int[] ends;
+    private byte[] unescaped = new byte[0];
 
     private JsonLineShape(List<byte[]> gaps, List<Integer> fields) {
         this.gaps = gaps.toArray(byte[][]::new);
@@ -95,11 +96,22 @@ final class JsonLineShape {
             boolean isNull = first == 'n';
             if (fields[i] != NO_FIELD && !isNull) {
                 int quote = first == '"' ? 1 : 0;
-                sink.value(fields[i], line, starts[i] + quote, ends[i] - starts[i] - 2 * quote);
+                value(fields[i], line, starts[i] + quote, ends[i] - quote, sink);
             }
         }
         sink.end(line, 0, length);
         return true;
+    }
+
+    private void value(int field, byte[] line, int from, int to, RecordSink sink) {
+        if (line[to] != '"' || EightBytes.indexOf((byte) '\\', line, from, to) == to) {
+            sink.value(field, line, from, to - from);
+            return;
+        }
+        if (unescaped.length < to - from) {
+            unescaped = new byte[2 * (to - from)];
+        }
+        sink.value(field, unescaped, 0, PlainJsonValue.unescape(line, from, to, unescaped));
     }
 
     private boolean findValues(byte[] line, int length) {

@@ -1,8 +1,12 @@
 package io.landfall.format.json;
 
+import io.landfall.format.text.EightBytes;
+import io.landfall.format.text.Utf8Words;
+import java.util.HexFormat;
+
 /**
- * Finds the end of a JSON value (RFC 8259) whose bytes are its text: a number, a literal, or a string without escapes. Of
- * the characters beyond ASCII it knows those of two bytes, which include Cyrillic.
+ * Finds the end of a JSON value (RFC 8259) that needs no parser: a number, a literal, or a string of
+ * {@linkplain Utf8Words#areCommon common characters} and of escapes without surrogates.
  */
 final class PlainJsonValue {
     /** The bytes are no such value. They may be valid JSON all the same. */
@@ -10,6 +14,10 @@ final class PlainJsonValue {
 
     /** Below the parser's limit. */
     private static final int LONGEST_NUMBER = 100;
+
+    private static final String ESCAPES = "\"\\/bfnrt";
+    private static final String ESCAPED = "\"\\/\b\f\n\r\t";
+    private static final int HEX_DIGITS = 4;
 
     private PlainJsonValue() {}
 
@@ -25,20 +33,76 @@ final class PlainJsonValue {
     }
 
     private static int string(byte[] bytes, int start, int limit) {
-        int at = start;
-        while (at < limit) {
-            byte each = bytes[at++];
-            if (each == '"') {
-                return at;
-            }
-            if (each < ' ' || each == '\\') {
-                boolean leadsTwoBytes = each >= (byte) 0xC2 && each <= (byte) 0xDF;
-                if (!leadsTwoBytes || at == limit || (bytes[at++] & 0xC0) != 0x80) {
-                    return NONE;
-                }
+        int at = special(bytes, start, limit);
+        while (at + 1 < limit && bytes[at] == '\\' && escaped(bytes, at, limit) != NONE) {
+            at = special(bytes, behindEscape(bytes, at), limit);
+        }
+        return at < limit && bytes[at] == '"' && Utf8Words.areCommon(bytes, start, at) ? at + 1 : NONE;
+    }
+
+    /** The first quote, backslash or control character; the limit if there is none. */
+    private static int special(byte[] bytes, int from, int limit) {
+        for (int at = from; at < limit; at += Long.BYTES) {
+            long word = EightBytes.upToEight(bytes, at, limit - at); // the zeros behind the limit are control characters
+            long found = EightBytes.zeros(word ^ ('"' * EightBytes.ONES))
+                    | EightBytes.zeros(word ^ ('\\' * EightBytes.ONES))
+                    | EightBytes.zeros(word & ~(0x1F * EightBytes.ONES));
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
         }
-        return NONE;
+        return limit;
+    }
+
+    /** The character of the escape at a backslash, or {@link #NONE}. */
+    private static int escaped(byte[] bytes, int backslash, int limit) {
+        if (bytes[backslash + 1] != 'u') {
+            int index = ESCAPES.indexOf(bytes[backslash + 1] & 0xFF);
+            return index < 0 ? NONE : ESCAPED.charAt(index);
+        }
+        int character = 0;
+        for (int at = backslash + 2; at < behindEscape(bytes, backslash); at++) {
+            if (at == limit || !HexFormat.isHexDigit(bytes[at])) {
+                return NONE;
+            }
+            character = character << 4 | HexFormat.fromHexDigit(bytes[at]);
+        }
+        return Character.isSurrogate((char) character) ? NONE : character;
+    }
+
+    private static int behindEscape(byte[] bytes, int backslash) {
+        return backslash + 2 + (bytes[backslash + 1] == 'u' ? HEX_DIGITS : 0);
+    }
+
+    /** Writes the text between the quotes of such a string as UTF-8, and returns its length, which is no greater. */
+    static int unescape(byte[] bytes, int from, int to, byte[] target) {
+        int used = 0;
+        int at = from;
+        while (at < to) {
+            if (bytes[at] == '\\') {
+                used = put(escaped(bytes, at, to), target, used);
+                at = behindEscape(bytes, at);
+            } else {
+                target[used++] = bytes[at++];
+            }
+        }
+        return used;
+    }
+
+    private static int put(int character, byte[] target, int from) {
+        int at = from;
+        if (character < 0x80) {
+            target[at++] = (byte) character;
+            return at;
+        }
+        if (character < 0x800) {
+            target[at++] = (byte) (0xC0 | character >> 6);
+        } else {
+            target[at++] = (byte) (0xE0 | character >> 12);
+            target[at++] = (byte) (0x80 | (character >> 6 & 0x3F));
+        }
+        target[at++] = (byte) (0x80 | (character & 0x3F));
+        return at;
     }
 
     private static int literal(String word, byte[] bytes, int start, int limit) {

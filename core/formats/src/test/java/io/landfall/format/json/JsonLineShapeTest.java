@@ -34,6 +34,7 @@ class JsonLineShapeTest {
                 " {\"z\": [1, {\"a\": 2}], \"c\" : {\"d\": true, \"a\": 7}, \"a\": null, \"e\": false} \r",
                 "{\"c.d\":1,\"c\":{\"d\":2}}",
                 "{\"a\":[1,2],\"b\":\"\"}",
+                "{\"a\":\"№ \\\"Луг\\\" \\\\\\/\\b\\f\\n\\r\\t\",\"b\":\"\\u0041\\u00e9\\u042F\\u20ac\\u0000\\ud7ff\"}",
                 "{}"
             })
     void readsAChangedLineAsTheParserDoes(String text) throws IOException {
@@ -66,6 +67,21 @@ class JsonLineShapeTest {
             assertThat(shape.read(other, other.length, 3, sink)).isFalse();
         }
         assertThat(sink.rows()).containsExactly(Map.of("a", "да", "c.d", "1e-9"));
+    }
+
+    @Test
+    void readsEscapesButLeavesSurrogatesToTheParser() throws IOException {
+        byte[] escaped = "{\"a\": \"№ \\\"\\u042f\\u20AC\\\"\\n\"}".getBytes(UTF_8);
+        byte[] emoji = "{\"a\": \"\\ud83d\\ude00\"}".getBytes(UTF_8);
+        ReadRecords sink = read(" ", new byte[0]);
+        try (JsonParser parser = JsonRecordDecoder.factory().createParser(escaped)) {
+            JsonLineShape shape = JsonLineShape.of(parser, escaped, escaped.length, new FieldPaths(COLUMNS))
+                    .orElseThrow();
+
+            assertThat(shape.read(escaped, escaped.length, 2, sink)).isTrue();
+            assertThat(shape.read(emoji, emoji.length, 3, sink)).isFalse();
+        }
+        assertThat(sink.rows()).containsExactly(Map.of("a", "№ \"Я€\"\n"));
     }
 
     @Test
