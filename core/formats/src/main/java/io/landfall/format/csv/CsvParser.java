@@ -196,7 +196,7 @@ public final class CsvParser {
         int field = 0;
         ends.restart();
         for (int base = from; base < to && !ends.isStopped(); base += SignFinder.WIDTH) {
-            long signs = ends.next(base);
+            long signs = ends.ofFields(base);
             long quoted = ends.quoted();
             long doubled = ends.escaped();
             for (; signs != 0; signs &= signs - 1) {

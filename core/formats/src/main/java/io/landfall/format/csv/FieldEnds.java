@@ -20,6 +20,8 @@ final class FieldEnds {
     private final SignFinder lineEnds;
     private final SignFinder quotes;
     private final boolean hasQuote;
+    private final byte delimiter;
+    private byte[] text = new byte[0];
 
     // What the previous 64 bytes ended with, each as 0 or 1.
     private long wasInside;
@@ -32,7 +34,8 @@ final class FieldEnds {
     private boolean isStopped;
 
     FieldEnds(CsvDialect dialect) {
-        this.separators = new SignFinder((byte) dialect.delimiter(), LF, CR);
+        this.delimiter = (byte) dialect.delimiter();
+        this.separators = new SignFinder(delimiter, LF, CR);
         this.lineEnds = new SignFinder(LF, LF, CR);
         byte quote = (byte) dialect.quote();
         this.quotes = new SignFinder(quote, quote, quote);
@@ -49,6 +52,7 @@ final class FieldEnds {
 
     /** Starts on a text, which must not change during the search. */
     void begin(byte[] bytes, int to) {
+        text = bytes;
         separators.begin(bytes, to);
         lineEnds.begin(bytes, to);
         quotes.begin(bytes, to);
@@ -68,7 +72,7 @@ final class FieldEnds {
      *
      * @param from the start of a record after {@link #restart}, and then 64 more with each call
      */
-    long next(int from) {
+    long ofFields(int from) {
         long signs = separators.signs(from);
         long quoteSigns = quotes(from);
         if ((quoteSigns | wasInside | wasClosing) != 0) {
@@ -97,8 +101,36 @@ final class FieldEnds {
         wasClosing = closing >>> LAST;
         wasDoubled = (doubled | (~ends & ~carried)) >>> LAST;
 
-        long irregular =
-                (opening & ~(afterEnd | afterClosing)) | (afterClosing & ~(ends | opening)) | (inside & lineEnds(from));
+        long irregular = (opening & ~(afterEnd | afterClosing)) | (afterClosing & ~(ends | opening));
+        return before(irregular | withoutDelimiter(from, signs & inside), ends);
+    }
+
+    /**
+     * The same for line ends alone, which is faster. Text behind a closing quote does not move them, so the search goes on there.
+     */
+    long ofRecords(int from) {
+        long signs = lineEnds(from);
+        long quoteSigns = quotes(from);
+        long inside = oddPrefixes(quoteSigns) ^ -wasInside;
+        long mayOpen = signs | (quoteSigns & ~inside);
+        long opening = quoteSigns & inside & ~(mayOpen << 1 | wasSeparator);
+        wasInside = inside >>> LAST;
+        wasSeparator = mayOpen >>> LAST;
+        return before(withoutDelimiter(from - 1, opening) | (signs & inside), signs);
+    }
+
+    /** Those of some bits, counted from an offset, at which the text has no delimiter. */
+    private long withoutDelimiter(int from, long bits) {
+        long others = 0;
+        for (long rest = bits; rest != 0; rest &= rest - 1) {
+            if (text[from + Long.numberOfTrailingZeros(rest)] != delimiter) {
+                others |= Long.lowestOneBit(rest);
+            }
+        }
+        return others;
+    }
+
+    private long before(long irregular, long ends) {
         isStopped = irregular != 0;
         return ends & (Long.lowestOneBit(irregular) - 1);
     }

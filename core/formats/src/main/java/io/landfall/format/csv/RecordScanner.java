@@ -186,7 +186,7 @@ public final class RecordScanner {
         int next = from;
         ends.restart();
         for (int base = from; base < end && !ends.isStopped(); base += SignFinder.WIDTH) {
-            for (long signs = ends.next(base) & ends.lineEnds(base); signs != 0; signs &= signs - 1) {
+            for (long signs = ends.ofRecords(base); signs != 0; signs &= signs - 1) {
                 int at = base + Long.numberOfTrailingZeros(signs);
                 if (at - next > MAX_RECORD_BYTES) {
                     return next; // the error names the quote in which the limit is reached

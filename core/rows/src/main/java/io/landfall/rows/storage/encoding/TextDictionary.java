@@ -10,17 +10,23 @@ final class TextDictionary {
     private static final int NO_ID = -1;
 
     /** Up to this length the table is kept almost empty, since each collision costs a mispredicted branch. */
-    private static final int SPARSE_LENGTH = 8_192;
+    private static final int SPARSE_LENGTH = 16_384;
 
     private final int limitBytes;
     private byte[] bytes = new byte[1_024];
-    private int[] ends = new int[64];
+
+    /** By id, and then the end of the last text. */
+    private int[] starts = new int[64];
+
+    /** The {@link EightBytes#key} of each text. */
+    private long[] keys = new long[64];
+
     private int size;
 
-    /** Slots of the hash table: a text's {@link EightBytes#key}, followed by its id plus one; 0 marks a free slot. */
-    private long[] table = new long[256];
+    /** Slots of the hash table: an id plus one, or 0. */
+    private int[] table = new int[256];
 
-    private int shift = Long.SIZE - 7;
+    private int shift = Long.SIZE - 8;
 
     /** Creates a dictionary with a maximum page size in bytes. */
     TextDictionary(int limitBytes) {
@@ -41,16 +47,16 @@ final class TextDictionary {
     }
 
     int start(int id) {
-        return id == 0 ? 0 : ends[id - 1];
+        return starts[id];
     }
 
     int length(int id) {
-        return ends[id] - start(id);
+        return starts[id + 1] - starts[id];
     }
 
     /** Size of the dictionary page in bytes: all texts with their lengths. */
     int pageBytes() {
-        return size == 0 ? 0 : ends[size - 1] + size * Integer.BYTES;
+        return starts[size] + size * Integer.BYTES;
     }
 
     /**
@@ -73,22 +79,19 @@ final class TextDictionary {
         return n - from;
     }
 
-    /** Finds ids for as long as texts are short and in their first slot. Returns the index of the first other text. */
+    /** Finds ids for as long as texts are in their first slot. Returns the index of the first other text. */
     private int atFirstSlot(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int behind) {
         byte[] source = texts.bytes();
         for (int n = from; n < to; n++) {
             int row = selection[n];
+            int start = texts.start(row);
             int length = texts.length(row);
-            if (length >= Long.BYTES) {
+            long key = EightBytes.key(source, start, length);
+            int id = table[place(key)] - 1;
+            if (id < 0 || !isSame(id, key, source, start, length)) {
                 return n;
             }
-            long key = EightBytes.key(source, texts.start(row), length);
-            int place = place(key);
-            long id = table[place + 1];
-            if (id == 0 || table[place] != key) {
-                return n;
-            }
-            ids[behind + n] = (int) id - 1;
+            ids[behind + n] = id;
         }
         return to;
     }
@@ -97,60 +100,56 @@ final class TextDictionary {
     private int id(byte[] source, int start, int length) {
         long key = EightBytes.key(source, start, length);
         int place = place(key);
-        for (long id = table[place + 1]; id != 0; id = table[place + 1]) {
-            if (table[place] == key && isSame((int) id - 1, key, source, start, length)) {
-                return (int) id - 1;
+        while (table[place] != 0) {
+            if (isSame(table[place] - 1, key, source, start, length)) {
+                return table[place] - 1;
             }
-            place = (place + 2) & (table.length - 2);
+            place = (place + 1) & (table.length - 1);
         }
         return add(source, start, length, key, place) ? size - 1 : NO_ID;
     }
 
     private int place(long key) {
-        return (int) ((key * 0x9E3779B97F4A7C15L) >>> shift) << 1;
+        return (int) ((key * 0x9E3779B97F4A7C15L) >>> shift);
     }
 
     /** Short texts are equal if their keys are equal. */
     private boolean isSame(int id, long key, byte[] source, int start, int length) {
-        return key >= 0 || (length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length));
+        return keys[id] == key && (key >= 0 || (length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length)));
     }
 
     private boolean add(byte[] source, int start, int length, long key, int place) {
-        int from = size == 0 ? 0 : ends[size - 1];
-        int away = ((place - place(key)) & (table.length - 2)) >> 1;
+        int from = starts[size];
+        int away = (place - place(key)) & (table.length - 1);
         if ((long) from + length + (size + 1L) * Integer.BYTES > limitBytes || away > LONGEST_SEARCH) {
             return false;
         }
         if (from + length > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, from + length));
         }
-        if (size == ends.length) {
-            ends = Arrays.copyOf(ends, size * 2);
+        if (size + 1 == starts.length) {
+            starts = Arrays.copyOf(starts, starts.length * 2);
+            keys = Arrays.copyOf(keys, starts.length);
         }
         System.arraycopy(source, start, bytes, from, length);
-        ends[size] = from + length;
-        size++;
-        table[place] = key;
-        table[place + 1] = size;
-        if (size * (table.length < SPARSE_LENGTH ? 32 : 4) > table.length) {
+        keys[size++] = key;
+        starts[size] = from + length;
+        table[place] = size;
+        if (size * (table.length < SPARSE_LENGTH ? 32 : 6) > table.length) {
             grow();
         }
         return true;
     }
 
     private void grow() {
-        long[] old = table;
-        table = new long[old.length * 2];
+        table = new int[table.length * 2];
         shift--;
-        for (int from = 0; from < old.length; from += 2) {
-            if (old[from + 1] != 0) {
-                int place = place(old[from]);
-                while (table[place + 1] != 0) {
-                    place = (place + 2) & (table.length - 2);
-                }
-                table[place] = old[from];
-                table[place + 1] = old[from + 1];
+        for (int id = 0; id < size; id++) {
+            int place = place(keys[id]);
+            while (table[place] != 0) {
+                place = (place + 1) & (table.length - 1);
             }
+            table[place] = id + 1;
         }
     }
 }
