@@ -1,12 +1,11 @@
 package io.landfall.format.json;
 
 import io.landfall.format.text.EightBytes;
-import io.landfall.format.text.Utf8Words;
+import io.landfall.format.text.Utf8Bytes;
 import java.util.HexFormat;
 
 /**
- * Finds the end of a JSON value (RFC 8259) that needs no parser: a number, a literal, or a string of
- * {@linkplain Utf8Words#areCommon common characters} and of escapes without surrogates.
+ * Finds the end of a JSON value (RFC 8259) that needs no parser: a number, a literal, or a string whose escapes are no surrogates.
  */
 final class PlainJsonValue {
     /** The bytes are no such value. They may be valid JSON all the same. */
@@ -37,13 +36,14 @@ final class PlainJsonValue {
         while (at + 1 < limit && bytes[at] == '\\' && escaped(bytes, at, limit) != NONE) {
             at = special(bytes, behindEscape(bytes, at), limit);
         }
-        return at < limit && bytes[at] == '"' && Utf8Words.areCommon(bytes, start, at) ? at + 1 : NONE;
+        return at < limit && bytes[at] == '"' && Utf8Bytes.areValid(bytes, start, at) ? at + 1 : NONE;
     }
 
     /** The first quote, backslash or control character; the limit if there is none. */
     private static int special(byte[] bytes, int from, int limit) {
         for (int at = from; at < limit; at += Long.BYTES) {
-            long word = EightBytes.upToEight(bytes, at, limit - at); // the zeros behind the limit are control characters
+            long word =
+                    EightBytes.upToEight(bytes, at, limit - at); // the zeros behind the limit are control characters
             long found = EightBytes.zeros(word ^ ('"' * EightBytes.ONES))
                     | EightBytes.zeros(word ^ ('\\' * EightBytes.ONES))
                     | EightBytes.zeros(word & ~(0x1F * EightBytes.ONES));

@@ -24,13 +24,13 @@ class JsonLineShapeTest {
     private static final List<String> COLUMNS = List.of("a", "b", "c.d", "e");
     private static final DatasetContract CONTRACT =
             FormatContract.texts(FileFormat.JSON_LINES, COLUMNS.toArray(String[]::new));
-    private static final byte[] INSERTED = "0123456789-+.eE\"\\,:{}[] \t\rntfuя€\0".getBytes(UTF_8);
+    private static final byte[] INSERTED = "0123456789-+.eE\"\\,:{}[] \t\rntfuя€😀\0".getBytes(UTF_8);
 
     /** The first line of a file always goes through the parser, so a changed line alone gives the expected result. */
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{\"a\":-10.5e+3,\"b\":\"Привет, x\",\"e\":0}",
+                "{\"a\":-10.5e+3,\"b\":\"Привет😀, x\",\"e\":0}",
                 " {\"z\": [1, {\"a\": 2}], \"c\" : {\"d\": true, \"a\": 7}, \"a\": null, \"e\": false} \r",
                 "{\"c.d\":1,\"c\":{\"d\":2}}",
                 "{\"a\":[1,2],\"b\":\"\"}",

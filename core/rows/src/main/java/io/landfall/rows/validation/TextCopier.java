@@ -1,7 +1,7 @@
 package io.landfall.rows.validation;
 
 import io.landfall.format.text.EightBytes;
-import io.landfall.format.text.Utf8Words;
+import io.landfall.format.text.Utf8Bytes;
 import io.landfall.rows.batch.ColumnVector;
 import io.landfall.rows.parsing.SliceBatch;
 import java.nio.charset.Charset;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Writes fields into a vector as UTF-8, with one quote for each doubled one. It makes no objects, and leaves rare characters and
+ * Writes fields into a vector as UTF-8, with one quote for each doubled one. It makes no objects, and leaves
  * invalid bytes to {@link TextDecoder}. The dialect must have no escape character.
  */
 final class TextCopier {
@@ -46,7 +46,7 @@ final class TextCopier {
 
     /** Whether some bytes are UTF-8 as they are. */
     boolean needsNoCopy(byte[] data, int from, int to) {
-        return isUtf8 ? Utf8Words.areCommon(data, from, to) : EightBytes.areAscii(data, from, to);
+        return isUtf8 ? Utf8Bytes.areValid(data, from, to) : EightBytes.areAscii(data, from, to);
     }
 
     /** Returns false, and gives the row no text, if a decoder must judge the field. */
@@ -89,21 +89,22 @@ final class TextCopier {
         return end - (at - to);
     }
 
-    /** Converts byte by byte, and overwrites every second quote. Returns the end of the copy, or -1 for an invalid byte. */
+    /** Converts byte by byte, and skips every second quote. Returns the end of the copy, or -1 for an invalid byte. */
     private int convert(byte[] data, int from, int to, boolean isEscaped, byte[] target, int free) {
         int[] characters = table;
         int doubled = isEscaped ? quote : 1 << Byte.SIZE;
         int end = free;
         int all = 0;
-        int odd = 0;
-        for (int at = from; at < to; at++) {
-            int code = data[at] & 0xFF;
+        int at = from;
+        while (at < to) {
+            int code = data[at++] & 0xFF;
             int character = characters[code];
-            int isQuote = ((code ^ doubled) - 1) >>> 31;
             EightBytes.put(target, end, character);
-            end += ((character >>> LENGTH_SHIFT) & LENGTH_MASK) - (isQuote & odd);
-            odd ^= isQuote;
+            end += (character >>> LENGTH_SHIFT) & LENGTH_MASK;
             all |= character;
+            if (code == doubled) {
+                at++;
+            }
         }
         return all < 0 ? -1 : end;
     }

@@ -1,7 +1,7 @@
 package io.landfall.rows.validation;
 
 import io.landfall.format.text.EightBytes;
-import io.landfall.format.text.Utf8Words;
+import io.landfall.format.text.Utf8Bytes;
 import io.landfall.rows.batch.ColumnVector;
 import io.landfall.rows.parsing.SliceBatch;
 import java.nio.ByteBuffer;
@@ -32,10 +32,13 @@ final class TextDecoder {
 
     /** Stores a text as UTF-8 in a vector. Returns false if its bytes are not valid in the charset. */
     boolean decode(byte[] bytes, int start, int length, ColumnVector.Texts vector, int row) {
-        if (EightBytes.areAscii(bytes, start, start + length)
-                || (isUtf8 && Utf8Words.areCommon(bytes, start, start + length))) {
+        int end = start + length;
+        if (isUtf8 ? Utf8Bytes.areValid(bytes, start, end) : EightBytes.areAscii(bytes, start, end)) {
             vector.set(row, bytes, start, length);
             return true;
+        }
+        if (isUtf8) {
+            return false;
         }
         int most = (int) Math.ceil(length * (double) strict.maxCharsPerByte());
         CharBuffer text = most <= shortText.capacity() ? shortText.clear() : CharBuffer.allocate(most);
@@ -44,13 +47,9 @@ final class TextDecoder {
                 .isError()) {
             return false;
         }
-        if (isUtf8) {
-            vector.set(row, bytes, start, length);
-        } else {
-            strict.flush(text);
-            byte[] utf8 = text.flip().toString().getBytes(StandardCharsets.UTF_8);
-            vector.set(row, utf8, 0, utf8.length);
-        }
+        strict.flush(text);
+        byte[] utf8 = text.flip().toString().getBytes(StandardCharsets.UTF_8);
+        vector.set(row, utf8, 0, utf8.length);
         return true;
     }
 

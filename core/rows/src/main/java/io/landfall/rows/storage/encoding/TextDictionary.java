@@ -115,7 +115,8 @@ final class TextDictionary {
 
     /** Short texts are equal if their keys are equal. */
     private boolean isSame(int id, long key, byte[] source, int start, int length) {
-        return keys[id] == key && (key >= 0 || (length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length)));
+        return keys[id] == key
+                && (key >= 0 || (length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length)));
     }
 
     private boolean add(byte[] source, int start, int length, long key, int place) {
