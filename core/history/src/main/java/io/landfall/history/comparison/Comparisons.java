@@ -18,13 +18,17 @@ import io.landfall.rows.stored.RowSummary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the pairs between versions. Results are cached, since each answer to a question is tried. */
 final class Comparisons {
@@ -33,11 +37,13 @@ final class Comparisons {
 
     private static final int ONE_PROBED_IN = 4;
     private static final int ONE_LABEL_PROBED_IN = 3;
+    private static final int FIRST_ROWS = 1_000;
 
     private final RowShape shape;
     private final StoredBlocks blocks;
     private final HashJoin join;
     private final Recent<Subject, Shared> known;
+    private @Nullable List<String> identifying;
 
     private record Subject(FileRef mine, String other, FileRef theirs, By by) {
         Subject(Version version, Version other, By by) {
@@ -106,8 +112,11 @@ final class Comparisons {
 
     /** Leaves out the others that differ in a few columns, so that their further columns need not be read. */
     private List<Version> probe(Version version, List<Version> others, By by) throws IOException {
-        List<String> columns = probed(by);
-        if (others.isEmpty() || columns.size() < 2) {
+        if (others.isEmpty() || by == By.KEY) {
+            return others;
+        }
+        List<String> columns = probed(by).size() < 2 ? identifying(version) : probed(by);
+        if (columns.isEmpty()) {
             return others;
         }
         Function<Block, RowHashes> hashes = block -> shape.hashes(block, columns);
@@ -141,6 +150,30 @@ final class Comparisons {
             case VALUES -> labels.size() >= values ? labels : RowShape.spread(shape.probed(), values);
             case LABELS -> labels;
         };
+    }
+
+    /** In a narrow table, a label whose values differ in nearly all first rows of a long version, such as the number of an order. */
+    private List<String> identifying(Version version) throws IOException {
+        if (identifying == null
+                && version.stored().rows() > SAMPLED_ROWS
+                && shape.compared().size() > 2) {
+            Map<String, Set<Long>> values = new LinkedHashMap<>();
+            blocks.each(
+                    version.stored(),
+                    RowSet.of(LongStream.rangeClosed(1, FIRST_ROWS).toArray()),
+                    block -> {
+                        for (String label : shape.texts()) {
+                            LongStream.of(shape.hashes(block, List.of(label)).high)
+                                    .forEach(values.computeIfAbsent(label, any -> new HashSet<>())::add);
+                        }
+                    });
+            identifying = values.entrySet().stream()
+                    .filter(label -> label.getValue().size() > FIRST_ROWS - FIRST_ROWS / 100)
+                    .map(Map.Entry::getKey)
+                    .limit(1)
+                    .toList();
+        }
+        return identifying == null ? List.of() : identifying;
     }
 
     private void remember(Version version, Version other, By by, Shared shared) {

@@ -40,7 +40,7 @@ import java.util.function.Predicate;
 /** Reads the rows of generations. One whose parts are missing or damaged has no rows until the next change. */
 final class StoredBlocks {
     /** Larger parts are streamed, unless files share them. */
-    private static final long MAX_KEPT_CELLS = 200_000;
+    private static final long MAX_KEPT_CELLS = 100_000;
 
     private static final int BYTES_PER_ENTRY = 400;
 

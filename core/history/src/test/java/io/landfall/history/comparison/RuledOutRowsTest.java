@@ -72,6 +72,17 @@ class RuledOutRowsTest {
     }
 
     @Test
+    void shopsThatTakeTurnsWithTheirNumbersShareOnlyTheOrderThatBothHave() throws IOException {
+        Version even = add(IntStream.range(0, 11_000).mapToObj(row -> order(2 * row)));
+        Version odd = add(IntStream.range(0, 11_000).mapToObj(row -> order(2 * row + 1)));
+        Version withOne = add(IntStream.range(0, 11_000).mapToObj(row -> order(row == 7_000 ? 14_000 : 2 * row + 1)));
+        StoredVersionRows stored = data.warm(CONTRACT);
+
+        assertThat(stored.compare(odd, even, By.VALUES).mine().isEmpty()).isTrue();
+        assertThat(stored.compare(withOne, even, By.VALUES).mine()).isEqualTo(rows(7_001, 7_001));
+    }
+
+    @Test
     void exportsThatOverlapShareTheRowsOfTheirCommonDays() throws IOException {
         Version earlier = add(orders(0, 12_050));
         Version later = add(orders(9_020, 21_000));
