@@ -81,7 +81,13 @@ public record ContractDraft(
         SampleSize size = SampleSize.allOf(
                 files.size(),
                 files.stream().mapToLong(file -> file.original().length()).sum());
-        List<FileSample> samples = FileThreads.each(files, file -> FileSample.read(file, charset, size, List.of()));
+        FileSample first = FileSample.read(files.get(0), charset, size, List.of());
+        List<FileSample> samples = new ArrayList<>(List.of(first));
+        samples.addAll(FileThreads.each(
+                files.subList(1, files.size()),
+                file -> FileThreads.isText(file)
+                        ? first.alike(file)
+                        : FileSample.read(file, charset, size, List.of())));
         String stem = SectionsDraft.fits(samples)
                 ? SectionsDraft.nameOfForm(samples.get(0))
                 : FileKind.stem(files.get(0).name());

@@ -1,5 +1,6 @@
 package io.landfall.drafting.sample;
 
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
@@ -112,7 +113,7 @@ public final class FileSample {
                 found = FoundSections.of(format, Formats.book(format, container, entry));
             }
             if (known.isPresent()) {
-                add(known.get());
+                add(known.get(), container);
             } else if (!found.isEmpty()) {
                 add(found.get(0));
             } else if (format.hasSheets()) {
@@ -121,14 +122,7 @@ public final class FileSample {
                     add(FoundTable.of(format, sheet, size.amongSheets(sheets.size()), decisions));
                 }
             } else {
-                FoundTable.Opened opened =
-                        FoundTable.of(container, entry, FileKind.of(file.name()), charset, size, decisions);
-                add(opened);
-                if (container.kind() == Container.Kind.PLAIN && container.length() <= KEPT_CHARACTERS) {
-                    allRows = opened.shortText()
-                            .map(text -> text.allRows(() ->
-                                    Channels.newInputStream(file.original().open())));
-                }
+                add(FoundTable.of(container, entry, FileKind.of(file.name()), charset, size, decisions), container);
                 addChannels(container, entry, decisions);
             }
             companions = DraftCompanion.of(
@@ -157,20 +151,28 @@ public final class FileSample {
     /** Reads a file with the likeliest answer to each question. */
     public static FileSample read(SourceFile file, String charset, SampleSize size, List<Mark> marks)
             throws IOException {
-        FileSample sample = new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty());
-        return sample.hasCloseKind && !size.equals(size.wider()) ? read(file, charset, size.wider(), marks) : sample;
+        return new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty()).orWider();
     }
 
-    /** Reads a file whose first line is that of this one. */
+    private FileSample orWider() throws IOException {
+        return hasCloseKind && !size.equals(size.wider()) ? read(file, charset, size.wider(), marks) : this;
+    }
+
+    /** Reads a file that is likely to have the first line of this one. */
     public FileSample alike(SourceFile other) throws IOException {
         return new FileSample(
-                other,
-                charset,
-                size,
-                marks,
-                DraftAsker::likeliest,
-                false,
-                Optional.of(found()).filter(table -> assumed.isEmpty() && marks.isEmpty() && table.hasPlainHeader()));
+                        other,
+                        charset,
+                        size,
+                        marks,
+                        DraftAsker::likeliest,
+                        false,
+                        Optional.of(found())
+                                .filter(table -> assumed.isEmpty()
+                                        && marks.isEmpty()
+                                        && charset.equals(CsvDialect.FIND_CHARSET)
+                                        && table.hasPlainHeader()))
+                .orWider();
     }
 
     /** Asks the questions of this file, and reads it again if an answer is not the assumed one. */
@@ -286,6 +288,15 @@ public final class FileSample {
         section = Optional.of(found.head());
         for (FoundTable.Opened table : found.tables()) {
             add(table);
+        }
+    }
+
+    private void add(FoundTable.Opened opened, Container container) throws IOException {
+        add(opened);
+        if (container.kind() == Container.Kind.PLAIN && container.length() <= KEPT_CHARACTERS) {
+            allRows = opened.shortText()
+                    .map(text -> text.allRows(
+                            () -> Channels.newInputStream(file.original().open())));
         }
     }
 

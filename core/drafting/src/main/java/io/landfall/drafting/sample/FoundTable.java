@@ -120,25 +120,42 @@ public record FoundTable(
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
     Optional<Opened> againIn(Container container, SampleSize size, Decisions decisions) throws IOException {
+        if (size.isAll()) {
+            return ShortText.like(this, container, size, decisions).map(FoundTable::of);
+        }
         TextEnds ends = new TextEnds(container, 0, size.bytes());
-        String charset = TextHead.charset(ends.head(), CsvDialect.FIND_CHARSET, List.of(), decisions);
-        TextSource text = new TextSource(ends.head(), charset, Syntax.of(dialect), CsvDialect.DEFAULT);
-        List<Row> head = Delimiters.head(text.grid(1));
-        if (head.isEmpty()
-                || !Frame.of(head, 0, 1).names().equals(names)
-                || !WrittenOnce.among(head.subList(1, head.size()), names).isEmpty()) {
+        Optional<TextHead> head = headOf(ends.head(), decisions);
+        if (head.isEmpty()) {
             return Optional.empty();
         }
-        Frame frame = Frame.of(head, 0, 1);
+        TextSource text = head.get().text();
+        Frame frame = head.get().frame();
         Excerpt read = ends.records(text, frame.bodyLine(), names.size());
         return Optional.of(new Opened(
-                framed(format, dialect.in(charset), frame, List.of(), "", Map.of()),
+                framed(format, dialect.in(text.charset()), frame, List.of(), "", Map.of()),
                 read.isWhole()
                         ? TableFinder.rows(read.grid(), frame, List.of())
                         : read.grid(), // totals stand at the end
                 read,
                 0,
                 List.of()));
+    }
+
+    /** Empty unless a text begins with its plain header. */
+    Optional<TextHead> headOf(TextSource.Bytes bytes, Decisions decisions) throws IOException {
+        String charset = TextHead.charset(bytes, CsvDialect.FIND_CHARSET, List.of(), decisions);
+        TextSource text = new TextSource(bytes, charset, Syntax.of(dialect), CsvDialect.DEFAULT);
+        List<Row> head = Delimiters.head(text.grid(1));
+        if (head.isEmpty()
+                || !Frame.of(head, 0, 1).names().equals(names)
+                || !WrittenOnce.among(head.subList(1, head.size()), names).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new TextHead(text, Frame.of(head, 0, 1), 1, false));
+    }
+
+    private static Opened of(ShortText text) {
+        return new Opened(framed(FileFormat.CSV, text.head()), text.rows(), NO_END, 0, List.of(), Optional.of(text));
     }
 
     /** Whether it is a text whose first line, and nothing else, is its header. */
@@ -163,12 +180,12 @@ public record FoundTable(
         if (records.isPresent()) {
             return records(container, entry, records.get(), size);
         }
-        Optional<ShortText> shortText = size.isAll() && decisions.marks().isEmpty()
-                ? ShortText.of(container, entry, charset, size, decisions)
-                : Optional.empty();
+        Optional<ShortText> shortText =
+                size.isAll() && format == FileFormat.CSV && decisions.marks().isEmpty()
+                        ? ShortText.of(container, entry, charset, size, decisions)
+                        : Optional.empty();
         if (shortText.isPresent()) {
-            return new Opened(
-                    framed(format, shortText.get().head()), shortText.get().rows(), NO_END, 0, List.of(), shortText);
+            return of(shortText.get());
         }
         Optional<TextEnds> ends =
                 size.isAll() || !Mark.Kind.TRANSPOSED.among(decisions.marks()).isEmpty()

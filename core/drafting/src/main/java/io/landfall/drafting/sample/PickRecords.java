@@ -3,6 +3,7 @@ package io.landfall.drafting.sample;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.format.csv.CsvParser;
 import io.landfall.format.csv.FieldSink;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,7 +69,11 @@ final class PickRecords implements FieldSink {
      * @param repeated the fields with two equal values among the first {@link SampleSize#cells}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Picked(byte[] bytes, long headLines, long omitted, BitSet repeated) {}
+    record Picked(byte[] bytes, long headLines, long omitted, BitSet repeated) {
+        InputStream open() {
+            return new ByteArrayInputStream(bytes);
+        }
+    }
 
     /** The length of a compressed text is that of its file. */
     PickRecords(SampleSize size, long length) {

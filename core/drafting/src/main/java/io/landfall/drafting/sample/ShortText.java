@@ -1,5 +1,6 @@
 package io.landfall.drafting.sample;
 
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.reading.Lines;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.TextSource;
@@ -12,7 +13,6 @@ import io.landfall.reading.layout.TableFinder;
 import io.landfall.reading.layout.WrittenOnce;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.SkippedLines;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -45,24 +45,39 @@ final class ShortText {
     /** Empty if the text must be read whole. */
     static Optional<ShortText> of(Container container, int entry, String charset, SampleSize size, Decisions decisions)
             throws IOException {
-        if (container.kind() == Container.Kind.PLAIN && container.length() <= size.wholeBytes()) {
-            return Optional.empty();
-        }
-        Optional<TextSource> start = start(container, entry, charset);
-        if (start.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<PickRecords.Picked> picked;
-        try (InputStream in = container.open(entry)) {
-            picked = new PickRecords(size, container.length())
-                    .read(in, start.get().dialect());
-        }
+        Optional<TextSource> start = isSmall(container, size) ? Optional.empty() : start(container, entry, charset);
+        Optional<PickRecords.Picked> picked = start.isEmpty()
+                ? Optional.empty()
+                : pick(container, entry, start.get().dialect(), size);
         if (picked.isEmpty()) {
             return Optional.empty();
         }
-        TextHead head =
-                TextHead.guess(() -> new ByteArrayInputStream(picked.get().bytes()), charset, decisions);
-        return head.text().syntax().equals(start.get().syntax()) ? of(picked.get(), head, decisions) : Optional.empty();
+        TextHead head = TextHead.guess(picked.get()::open, charset, decisions);
+        return head.text().syntax().equals(start.orElseThrow().syntax())
+                ? of(picked.get(), head, decisions)
+                : Optional.empty();
+    }
+
+    /** The same without a search for the header; also empty unless the text begins with the plain header of another table. */
+    static Optional<ShortText> like(FoundTable other, Container container, SampleSize size, Decisions decisions)
+            throws IOException {
+        Optional<PickRecords.Picked> picked =
+                isSmall(container, size) ? Optional.empty() : pick(container, 0, other.dialect(), size);
+        Optional<TextHead> head = picked.isEmpty() ? Optional.empty() : other.headOf(picked.get()::open, decisions);
+        return head.isPresent() && head.get().text().isUnchanged()
+                ? of(picked.orElseThrow(), head.get(), decisions)
+                : Optional.empty();
+    }
+
+    private static boolean isSmall(Container container, SampleSize size) throws IOException {
+        return container.kind() == Container.Kind.PLAIN && container.length() <= size.wholeBytes();
+    }
+
+    private static Optional<PickRecords.Picked> pick(
+            Container container, int entry, CsvDialect dialect, SampleSize size) throws IOException {
+        try (InputStream in = container.open(entry)) {
+            return new PickRecords(size, container.length()).read(in, dialect);
+        }
     }
 
     /** Its first lines with their delimiter; empty if there are no others, or if its bytes can't be split as they are. */

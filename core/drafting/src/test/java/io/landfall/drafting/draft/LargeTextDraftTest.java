@@ -74,7 +74,10 @@ class LargeTextDraftTest {
     private static String draft(SampleSize size, List<SourceFile> files) throws IOException {
         List<FileSample> samples = new ArrayList<>();
         for (SourceFile file : files) {
-            samples.add(FileSample.read(file, CsvDialect.FIND_CHARSET, size, List.of()));
+            samples.add(
+                    samples.isEmpty()
+                            ? FileSample.read(file, CsvDialect.FIND_CHARSET, size, List.of())
+                            : samples.get(0).alike(file));
         }
         StringBuilder asked = new StringBuilder();
         String yaml = TableDraft.of(samples, "sales", "", question -> {
@@ -207,6 +210,22 @@ class LargeTextDraftTest {
 
         assertThat(draft(SampleSize.ALL, exports)).contains("kind: overlapping");
         assertThat(draft(SampleSize.amongFiles(exports.size()), exports)).contains("kind: overlapping");
+    }
+
+    @Test
+    void findsSurprisesAlsoInAFileWithTheHeaderOfTheFirst() throws IOException {
+        List<List<String>> march = sales(0, 3);
+        march.get(0).set(DATE, "03/14/2026");
+        List<List<String>> april = sales(ROWS, 4);
+        april.get(MIDDLE).set(AMOUNT, "12.3456");
+        List<List<String>> may = sales(2 * ROWS, 5);
+        may.add(MIDDLE, sum("", may.subList(0, MIDDLE)));
+
+        assertThat(sameDraft(List.of(
+                        file("sales 2026-03.csv", text(march)),
+                        file("sales 2026-04.csv", text(april)),
+                        file("sales 2026-05.csv", text(may)))))
+                .contains("decimal(18,4)");
     }
 
     @Test
