@@ -92,7 +92,7 @@ public final class RecordScanner {
         this.trailerPrefix = dialect.trailer()
                 .map(trailer -> trailer.prefix().getBytes(Charset.forName(dialect.charset())))
                 .orElse(new byte[0]);
-        this.byWords = FieldEnds.canSearch(dialect) && trailerPrefix.length == 0;
+        this.byWords = FieldEnds.canSearch(dialect);
         this.ends = new FieldEnds(dialect);
         this.rangeBytes = rangeBytes;
         this.entry = entry;
@@ -223,6 +223,9 @@ public final class RecordScanner {
         }
         position += to - from;
         afterCr = false;
+        if (trailerPrefix.length > 0) {
+            newest.write(bytes, from, to - from);
+        }
         if (place != Place.IN_QUOTES) {
             place = bytes[to - 1] == delimiter ? Place.FIELD_START : Place.IN_FIELD;
         }

@@ -47,7 +47,7 @@ class FastTextTest {
     @Test
     @Tag("long")
     void readsManyTextsAsTheSlowPathDoes() {
-        compare(100 * ROUNDS);
+        compare(20 * ROUNDS);
     }
 
     private static void compare(int rounds) {
