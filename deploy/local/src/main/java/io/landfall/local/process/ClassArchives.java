@@ -88,7 +88,7 @@ public record ClassArchives(Path folder) {
     private static void write(Path build) throws IOException, InterruptedException {
         Path classes = Files.write(build.resolve("classes"), merged(lists(build)), StandardCharsets.ISO_8859_1);
         Path part = build.resolve(ARCHIVE + ".part");
-        List<String> command = lowestPriority();
+        List<String> command = new ArrayList<>(Priority.LOWEST.prefix());
         command.addAll(Files.readAllLines(build.resolve(COMMAND)));
         command.addAll(List.of(
                 "-Xshare:dump",
@@ -108,21 +108,6 @@ public record ClassArchives(Path folder) {
             file.force(true);
         }
         Files.move(part, build.resolve(ARCHIVE), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Linux may divide time by session first, so that {@code nice} alone yields to no other server (autogroup in sched(7)). */
-    private static List<String> lowestPriority() {
-        List<String> command = new ArrayList<>();
-        Program.find("setsid")
-                .ifPresent(setsid -> command.addAll(List.of(
-                        setsid.file().toString(),
-                        "/bin/sh",
-                        "-c",
-                        "echo 19 2>/dev/null >/proc/self/autogroup; exec \"$@\"",
-                        "sh")));
-        Program.find("nice")
-                .ifPresent(nice -> command.addAll(List.of(nice.file().toString(), "-n", "19")));
-        return command;
     }
 
     /** Newer Javas number the classes within each list, and add those of other class loaders, which refer to these numbers. */

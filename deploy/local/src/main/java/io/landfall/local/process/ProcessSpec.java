@@ -47,7 +47,8 @@ public record ProcessSpec(
         Duration patience,
         Probe probe,
         Set<String> restarts,
-        List<String> program) {
+        List<String> program,
+        Priority priority) {
 
     public ProcessSpec {
         libs = List.copyOf(libs);
@@ -110,6 +111,7 @@ public record ProcessSpec(
         private Probe probe = Probe.NONE;
         private Set<String> restarts = Set.of();
         private List<String> program = List.of();
+        private Priority priority = Priority.NORMAL;
 
         private Declaration(String name, String title) {
             this.name = name;
@@ -209,6 +211,11 @@ public record ProcessSpec(
             return this;
         }
 
+        public Declaration priority(Priority share) {
+            priority = share;
+            return this;
+        }
+
         public ProcessSpec build() {
             return new ProcessSpec(
                     name,
@@ -226,7 +233,8 @@ public record ProcessSpec(
                     patience,
                     probe,
                     restarts,
-                    program);
+                    program,
+                    priority);
         }
     }
 }

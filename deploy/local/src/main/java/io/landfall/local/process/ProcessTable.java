@@ -32,7 +32,6 @@ public final class ProcessTable {
     private static final int TAIL_LINES = 15;
     private static final Duration TO_END = Duration.ofSeconds(10);
     private static final Duration TO_REST = Duration.ofSeconds(30);
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final Path folder;
     private final Path logs;
@@ -358,10 +357,7 @@ public final class ProcessTable {
         Files.createDirectories(folder);
         Files.createDirectories(logs);
         Files.createDirectories(spec.temporary());
-        List<String> command = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString());
-        }
+        List<String> command = new ArrayList<>(spec.priority().prefix());
         command.add(javaCommand.get(0));
         if (spec.program().isEmpty()) {
             command.addAll(archives.options(java, spec.libs()));

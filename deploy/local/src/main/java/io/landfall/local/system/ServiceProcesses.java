@@ -5,6 +5,7 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.ConsumerGroups;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.ListenPort;
+import io.landfall.local.process.Priority;
 import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.RunningProcess;
@@ -67,6 +68,8 @@ final class ServiceProcesses {
                 .main("io.landfall.publish.PublishMain")
                 .jvm(ProcessDefaults.COPIER)
                 .jvm("-Xms16m", "-Xmx128m", defaults.onlyRowsOptimised())
+                // What a person waits for, such as a report or a receipt, goes before copies of rows.
+                .priority(Priority.LOW)
                 .environment(settings.forPublisher())
                 .heartbeat()
                 .prepare(settings::writeSecrets);

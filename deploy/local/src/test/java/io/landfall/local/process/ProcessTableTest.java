@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProcessTableTest {
@@ -41,6 +43,24 @@ class ProcessTableTest {
 
         assertThat(newTable().find("sleeper")).contains(started);
         assertThat(started.residentBytes().orElse(1)).isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void lowersThePriorityOfTheProcessThatItRemembers() throws Exception {
+        ProcessSpec spec = declaration("hello").priority(Priority.LOW).build();
+
+        RunningProcess started = table.start(spec);
+        table.awaitReady(spec, started);
+
+        assertThat(niceness(started.pid()))
+                .isEqualTo(Math.min(19, niceness(ProcessHandle.current().pid()) + 10));
+    }
+
+    /** Field 19 of proc_pid_stat(5). */
+    private static int niceness(long pid) throws IOException {
+        return Integer.parseInt(
+                Files.readString(Path.of("/proc/" + pid + "/stat")).split(" ", -1)[18]);
     }
 
     @Test
