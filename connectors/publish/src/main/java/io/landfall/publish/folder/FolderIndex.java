@@ -2,6 +2,7 @@ package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.publish.targets.Target;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param titles of the columns in workbooks, if they have titles
  * @param zone of the months, unless it is UTC
  * @param cellZones of the columns that workbooks show in another zone than UTC, if there are any
+ * @param limit a file with more rows is not copied
  * @param versions by key
  * @param names the name that each file has or had in the folder, by the id of its path
  */
@@ -34,6 +36,7 @@ record FolderIndex(
         Optional<Map<String, String>> titles,
         Optional<String> zone,
         Optional<Map<String, String>> cellZones,
+        Optional<Integer> limit,
         Map<String, Output> versions,
         Map<String, String> names) {
     /**
@@ -42,7 +45,7 @@ record FolderIndex(
      * @param stamp empty if an earlier release wrote it
      * @param name in the folder, without its ending
      * @param months of its stored rows, if there is a file for each
-     * @param source where those rows are
+     * @param source where those rows are, unless they are too many to be copied
      */
     record Output(
             String stamp,
@@ -71,13 +74,19 @@ record FolderIndex(
                         .map(ZoneId::getId),
                 Optional.of(cellZones)
                         .filter(zones -> !zones.isEmpty() && rules.files().contains(PublishRules.Kind.XLSX)),
+                dataset.outboxLimit().filter(any -> !rules.files().isEmpty()),
                 new TreeMap<>(),
                 new TreeMap<>());
     }
 
     boolean follows(Target.Dataset dataset) {
         return empty(dataset)
-                .equals(new FolderIndex(kinds, month, sameKey, exactCsv, titles, zone, cellZones, Map.of(), Map.of()));
+                .equals(new FolderIndex(
+                        kinds, month, sameKey, exactCsv, titles, zone, cellZones, limit, Map.of(), Map.of()));
+    }
+
+    boolean isTooLarge(Version version) {
+        return limit.filter(rows -> version.stored().rows() > rows).isPresent();
     }
 
     /** The names of what is in the folder, without their endings. */

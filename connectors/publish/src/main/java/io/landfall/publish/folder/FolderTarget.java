@@ -74,7 +74,7 @@ public final class FolderTarget implements Target {
         }
         open.remove(dataset.name());
         Path path = outbox.resolve(dataset.name()).resolve(ROWS);
-        RowsFolder folder = new RowsFolder(path);
+        RowsFolder folder = new RowsFolder(path, language);
         IndexFile stored = new IndexFile(path);
         Optional<FolderIndex> found = stored.read();
         if (found.isPresent() && !found.get().follows(dataset)) {

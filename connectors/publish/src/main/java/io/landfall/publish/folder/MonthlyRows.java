@@ -80,8 +80,15 @@ final class MonthlyRows implements FolderRows {
                 RowsFile.Source rows = RowsFile.Source.of(parts.entry(version));
                 source = Optional.of(
                         rows.with(version.name(), column.hasInstants(parts.columns(parts.rows(rows.good())))));
-                months = column.months(parts, source.get(), RowSet.ALL);
+                if (index.isTooLarge(version)) {
+                    // A month in which none of its rows count can be copied.
+                    months = column.months(parts, source.get(), RowSet.ALL.minus(published.ended()));
+                    source = Optional.empty();
+                } else {
+                    months = column.months(parts, source.get(), RowSet.ALL);
+                }
                 outdated.addAll(months);
+                outdated.addAll(before == null ? Set.of() : before.months());
             }
             index.versions()
                     .put(
@@ -142,21 +149,8 @@ final class MonthlyRows implements FolderRows {
         stored.touch(outdated);
         Optional<UnpublishableException> refusal = Optional.empty();
         for (String month : List.copyOf(outdated)) {
-            Map<RowsFile.Source, RowSet> ended = new LinkedHashMap<>();
-            index.versions().values().stream()
-                    .filter(output -> output.months().contains(month))
-                    .sorted(Comparator.comparing(
-                            output -> new FileOrder(output.modified().orElse(output.sealedAt()), output.name())))
-                    .forEachOrdered(output -> output.source().ifPresent(source -> ended.put(source, output.ended())));
             try {
-                Optional<RowsFile> rows = ended.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new RowsFile(language, parts, dataset, ended, month));
-                if (rows.isEmpty() || rows.get().isEmpty()) {
-                    folder.delete(month);
-                } else {
-                    folder.write(dataset, month, rows.get());
-                }
+                write(dataset, parts, month);
                 outdated.remove(month);
             } catch (SQLException e) {
                 refusal = refusal.or(() -> Optional.of(UnpublishableException.of(e)));
@@ -165,6 +159,32 @@ final class MonthlyRows implements FolderRows {
         }
         if (refusal.isPresent()) {
             throw refusal.get();
+        }
+    }
+
+    private void write(Target.Dataset dataset, LocalParts parts, String month)
+            throws IOException, InterruptedException, SQLException {
+        List<Output> outputs = index.versions().values().stream()
+                .filter(output -> output.months().contains(month))
+                .sorted(Comparator.comparing(
+                        output -> new FileOrder(output.modified().orElse(output.sealedAt()), output.name())))
+                .toList();
+        List<String> large = outputs.stream()
+                .filter(output -> index.limit().isPresent() && output.source().isEmpty())
+                .map(Output::name)
+                .toList();
+        if (!large.isEmpty()) {
+            folder.writeNote(dataset, month, large, parts);
+            return;
+        }
+        Map<RowsFile.Source, RowSet> ended = new LinkedHashMap<>();
+        outputs.forEach(output -> output.source().ifPresent(source -> ended.put(source, output.ended())));
+        Optional<RowsFile> rows =
+                ended.isEmpty() ? Optional.empty() : Optional.of(new RowsFile(language, parts, dataset, ended, month));
+        if (rows.isEmpty() || rows.get().isEmpty()) {
+            folder.delete(month);
+        } else {
+            folder.write(dataset, month, rows.get());
         }
     }
 }

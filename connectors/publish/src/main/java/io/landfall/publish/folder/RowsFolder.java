@@ -1,6 +1,8 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules.Kind;
+import io.landfall.contract.message.Message;
+import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.UnpublishableException;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,10 +34,14 @@ final class RowsFolder {
     private static final Pattern ENDING = Pattern.compile("\\.[^./]*$");
     private static final Pattern NO_CHARACTER = Pattern.compile("[\\x00\\p{Cs}]");
     private static final String TEMPORARY = ".rows.part";
+    private static final String NOTE = ".not-copied.txt";
 
     private final Path folder;
 
-    RowsFolder(Path folder) {
+    private final String language;
+
+    RowsFolder(Path folder, String language) {
+        this.language = language;
         this.folder = folder.toAbsolutePath().normalize();
     }
 
@@ -83,19 +90,33 @@ final class RowsFolder {
         }
         for (Kind kind : Kind.values()) {
             if (!kinds.contains(kind)) { // a version before may have been longer or shorter
-                delete(name, kind);
+                deleteFile(name + kind.suffix());
             }
         }
         for (Kind kind : kinds) {
             Path made = rows.write(kind, dataset);
-            put(name, kind, made);
+            put(name + kind.suffix(), made);
             Files.delete(made);
         }
+        deleteFile(noteOf(name));
+    }
+
+    /** Writes a note in place of rows, since some of them are from files that are too large. A part of the rows would give wrong totals. */
+    void writeNote(Target.Dataset dataset, String name, List<String> largeFiles, LocalParts parts)
+            throws IOException, UnpublishableException {
+        Message note = Message.of("publish.not-copied")
+                .with("files", largeFiles)
+                .with("max", dataset.outboxLimit().orElseThrow())
+                .with("dataset", dataset.name());
+        deleteRows(name);
+        Path made = Files.writeString(parts.file("note" + NOTE), "\uFEFF" + note.in(language) + "\n");
+        put(noteOf(name), made);
+        Files.delete(made);
     }
 
     /** Copies a finished file, since a cloud folder takes files from their beginning to their end. */
-    private void put(String name, Kind kind, Path made) throws IOException, UnpublishableException {
-        Path place = place(name, kind);
+    private void put(String file, Path made) throws IOException, UnpublishableException {
+        Path place = place(file);
         Path temporary = folder.resolve(TEMPORARY);
         try {
             Files.createDirectories(place.getParent());
@@ -103,24 +124,36 @@ final class RowsFolder {
             Files.move(temporary, place, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             checkWritable();
-            throw refusal(name + kind.suffix(), e);
+            throw refusal(file, e);
         }
     }
 
     void delete(String name) throws IOException, UnpublishableException {
+        deleteRows(name);
+        deleteFile(noteOf(name));
+    }
+
+    private void deleteRows(String name) throws IOException, UnpublishableException {
         for (Kind kind : Kind.values()) {
-            delete(name, kind);
+            deleteFile(name + kind.suffix());
         }
     }
 
-    private void delete(String name, Kind kind) throws IOException, UnpublishableException {
-        Path place = place(name, kind);
+    private static String noteOf(String name) {
+        int last = name.lastIndexOf('/') + 1;
+        return name.substring(0, last)
+                + StoredText.shortened(name.substring(last), MAX_NAME_BYTES - NOTE.length())
+                + NOTE;
+    }
+
+    private void deleteFile(String file) throws IOException, UnpublishableException {
+        Path place = place(file);
         try {
             Files.deleteIfExists(place);
         } catch (IOException e) {
             checkWritable();
             if (Files.isRegularFile(place)) { // otherwise no file can have this name
-                throw refusal(name + kind.suffix(), e);
+                throw refusal(file, e);
             }
         }
     }
@@ -136,10 +169,10 @@ final class RowsFolder {
         Files.delete(Files.write(Files.createDirectories(folder).resolve(TEMPORARY), new byte[1]));
     }
 
-    private Path place(String name, Kind kind) throws IOException {
-        Path place = folder.resolve(name + kind.suffix()).normalize();
+    private Path place(String file) throws IOException {
+        Path place = folder.resolve(file).normalize();
         if (!place.startsWith(folder)) {
-            throw new IOException(name + " is not below " + folder);
+            throw new IOException(file + " is not below " + folder);
         }
         return place;
     }

@@ -83,16 +83,18 @@ final class SingleFiles implements FolderRows {
         }
         stored.touch(outdated);
         for (Map.Entry<Version, Output> each : due.entrySet()) {
-            RowsFile.Source source = RowsFile.Source.of(parts.entry(each.getKey()));
-            folder.write(
-                    dataset,
-                    each.getValue().name(),
-                    new RowsFile(
-                            language,
-                            parts,
-                            source,
-                            RowSet.ALL.minus(each.getValue().ended())));
-            outdated.remove(each.getValue().name());
+            Version version = each.getKey();
+            Output output = each.getValue();
+            if (index.isTooLarge(version)) {
+                folder.writeNote(dataset, output.name(), List.of(version.name()), parts);
+            } else {
+                RowsFile.Source source = RowsFile.Source.of(parts.entry(version));
+                folder.write(
+                        dataset,
+                        output.name(),
+                        new RowsFile(language, parts, source, RowSet.ALL.minus(output.ended())));
+            }
+            outdated.remove(output.name());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.publish.ledger;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.dataset.PublishRules;
@@ -56,7 +57,8 @@ final class PublishedDatasets {
                                 contract.senders(),
                                 totals.zone(),
                                 totals.zoneOf(rules.month().orElse("")),
-                                totals.zonesOfInstants()));
+                                totals.zonesOfInstants(),
+                                contract.get(ContractKeys.OUTBOX_LIMIT)));
             } catch (InvalidContractException e) {
                 LOG.warn("the contract of {} is not supported; its rows are published as usual", each.getKey(), e);
             }
@@ -81,6 +83,7 @@ final class PublishedDatasets {
                         Senders.NONE,
                         ZoneOffset.UTC,
                         ZoneOffset.UTC,
-                        Map.of()));
+                        Map.of(),
+                        Optional.empty()));
     }
 }

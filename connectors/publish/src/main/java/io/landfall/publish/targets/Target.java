@@ -29,6 +29,7 @@ public interface Target extends AutoCloseable {
      * @param zone of the versions' dates
      * @param monthZone in which an instant has the month of its monthly file
      * @param zones of the declared instants, by name
+     * @param outboxLimit a file with more rows is not copied to the outbox
      */
     record Dataset(
             String name,
@@ -37,7 +38,8 @@ public interface Target extends AutoCloseable {
             Senders senders,
             ZoneId zone,
             ZoneId monthZone,
-            Map<String, ZoneId> zones) {
+            Map<String, ZoneId> zones,
+            Optional<Integer> outboxLimit) {
         /** The zone in which a workbook shows the instants of a column, which SQL may have derived. */
         public ZoneId zoneOf(String column) {
             return zones.getOrDefault(

@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.RowCounts;
 import io.landfall.publish.PublishedRowsFixture;
 import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.servers.OfficeSchemas;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +156,64 @@ class MonthlyRowsTest extends PublishedRowsFixture {
                     .isEqualTo("day (UTC+03:00)");
             assertThat(workbook.getSheet("Rows").getRow(1).getCell(1).getLocalDateTimeCellValue())
                     .hasToString("2026-04-01T01:00");
+        }
+    }
+
+    @Test
+    void aMonthWithRowsOfALargeFileHasANoteUntilThatFileIsWithdrawn() throws Exception {
+        publish(1, "{files: [csv], month: day}}, {property: landfall.outboxLimit, value: 2");
+        send("april.csv", 1, "2026-04-01");
+        send("may.csv", 2, "2026-05-01");
+        sealRows("large.csv", 3, "[DATE '2026-05-02', DATE '2026-06-01', NULL][i] AS day, 2 + i AS n");
+        writeFiles();
+        startThePublisher();
+        send("june.csv", 6, "2026-06-02");
+
+        assertThat(visibleFiles())
+                .containsExactly(
+                        "2026-04.csv", "2026-05.not-copied.txt", "2026-06.not-copied.txt", "undated.not-copied.txt");
+        assertThat(written("2026-06.not-copied.txt")).content().contains("from large.csv,", "more than 2 rows");
+
+        withdraw(file("large.csv", 2));
+        writeFiles();
+
+        assertThat(visibleFiles()).containsExactly("2026-04.csv", "2026-05.csv", "2026-06.csv");
+        assertThat(written("2026-05.csv")).content().endsWith("n,day\n2,2026-05-01\n");
+    }
+
+    @Test
+    void aLargeFileIsCopiedOnlyWithoutALimit() throws Exception {
+        publish(1, "{files: [csv]}}, {property: landfall.outboxLimit, value: 2");
+        sealRows("two.csv", 2, "i AS n");
+        sealRows("three.csv", 3, "2 + i AS n");
+        writeFiles();
+        assertThat(visibleFiles()).containsExactly("three.not-copied.txt", "two.csv");
+
+        publish(2, "{files: [csv]}");
+        Files.writeString(written("two.txt"), "a person's remark");
+        writeFiles();
+
+        assertThat(visibleFiles()).containsExactly("three.csv", "two.csv", "two.txt");
+        assertThat(written("three.csv")).content().endsWith("n\n3\n4\n5\n");
+    }
+
+    private void sealRows(String name, int count, String cells) throws Exception {
+        FileRef file = file(name, 1);
+        Part part = part(
+                Part.Kind.CURATED,
+                Layout.curated(UnitRef.of(file), DAY, 0),
+                "SELECT %s, %s, i AS _row FROM generate_series(1, %d) AS numbers (i)"
+                        .formatted(cells, of(file), count));
+        RangeResult range = new RangeResult(0, 0, 9, new RowCounts(count, count, 0, 0), Map.of(), List.of(part));
+        seal(UnitRef.of(file), List.of(entry(UnitRef.of(file), file).ranges(List.of(range))));
+    }
+
+    private List<String> visibleFiles() throws IOException {
+        try (Stream<Path> all = Files.list(written(""))) {
+            return all.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.startsWith("."))
+                    .sorted()
+                    .toList();
         }
     }
 

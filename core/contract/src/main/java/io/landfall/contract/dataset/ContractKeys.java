@@ -176,6 +176,16 @@ public final class ContractKeys {
                     .map(ParameterRule::inWords)
                     .toList()));
 
+    public static final ContractKey<Optional<Integer>> OUTBOX_LIMIT = ContractKey.ofDataset(
+                    "landfall.outboxLimit",
+                    Optional.<Integer>empty(),
+                    entry -> Optional.of(entry.value().asInt()))
+            .withSchema(
+                    """
+                    {"type": "integer", "minimum": 1, "maximum": 2000000000}""",
+                    "A file with more rows is [not copied to the outbox](programs/postgres.md#without-sql-a-workbook-for-each-file). Default: no limit.")
+            .onChange(OnChange.KEEP_ROWS);
+
     /** Messages list keys in this order. */
     public static final List<ContractKey<?>> ALL = List.of(
             OPEN,
@@ -193,7 +203,8 @@ public final class ContractKeys {
             FORM_SECTIONS,
             FORM_VERSIONS,
             PARAMETERS,
-            FROM_SECTION);
+            FROM_SECTION,
+            OUTBOX_LIMIT);
 
     /** The keys that say where the values of a column come from. */
     public static final List<ContractKey<?>> SOURCES = where(ContractKey::isSource);

@@ -160,6 +160,7 @@ public record ContractDraft(
             Edits.apply(edits, editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
             editor.removeProperty(editor.root(), ReadingRules.ODD_VALUES);
+            editor.removeProperty(editor.root(), ContractKeys.OUTBOX_LIMIT.property());
             contract.reading().open().stream()
                     .filter(OpenTypes::isTopic)
                     .forEach(topic -> editor.removeItem(editor.root(), OpenTypes.PROPERTY, topic));

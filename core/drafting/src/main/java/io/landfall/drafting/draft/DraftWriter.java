@@ -1,5 +1,6 @@
 package io.landfall.drafting.draft;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules;
@@ -28,6 +29,11 @@ import java.util.stream.Stream;
 
 /** Writes a drafted contract as a document for people. */
 final class DraftWriter {
+
+    /** A workbook of so many rows has several megabytes, and the outbox is often a cloud folder. */
+    private static final int MAX_COPIED_ROWS = 100_000;
+
+    private static final int MAX_COPIED_CELLS = 2_000_000;
 
     private static final int LONGEST_REMARK = 100;
     private static final int MAX_UNTYPED = 1_000;
@@ -109,6 +115,11 @@ final class DraftWriter {
         // A workbook of a run's rows is far larger than its recording, and the page gives one on request.
         properties.add("    value: {" + (recording.isPresent() ? "" : "files: [xlsx], ")
                 + month.map(name -> "month: " + text(name) + ", ").orElse("") + "headers: titles, widen: true}");
+        if (recording.isEmpty()) {
+            properties.add("  - property: " + ContractKeys.OUTBOX_LIMIT.property()
+                    + "  # a file with more rows is not copied to the outbox");
+            properties.add("    value: " + Math.min(MAX_COPIED_ROWS, MAX_COPIED_CELLS / Math.max(1, columns.size())));
+        }
         if (!properties.isEmpty()) {
             line("");
             line("customProperties:");

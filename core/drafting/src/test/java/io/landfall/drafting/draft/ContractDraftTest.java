@@ -313,7 +313,9 @@ class ContractDraftTest {
                 .contains(
                         "{form: table-totals, columns: {time: data}",
                         "onChange: true, outbox: fileName}",
-                        "files: [xlsx]");
+                        "files: [xlsx]",
+                        "landfall.outboxLimit",
+                        "value: 100000");
     }
 
     @Test
