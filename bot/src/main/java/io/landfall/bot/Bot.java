@@ -217,7 +217,7 @@ final class Bot implements AutoCloseable {
         poll("files", parts.fileCache.signal(), parts.fileCache::update);
         poll("check-reports", new Signal(), checkReports()::checkNew);
         poll("schedules", parts.datasets.changes(), parts.watchDatasets::look);
-        poll("period-reports", new Signal(), parts.periodReports::look);
+        poll("period-reports", parts.periodReports.signal(), parts.periodReports::look);
         poll("deletions", new Signal(), parts.deletions::look);
         work("forget-updates", answerUpdates::forgetOld);
         work("forget-events", takeEvents::forgetOld);

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,28 @@ class PeriodReportsTest {
         restart(ON_CHANGE);
         offices.lone.bot.parts.histories.refresh(Offices.DATASET);
         assertThat(after(60)).as("after a restart").isEmpty();
+    }
+
+    @Test
+    void filesThatArriveTogetherAreReportedAsSoonAsTheLastIsStored() throws Exception {
+        List<FileRef> together = List.of(TestEvents.file("north.csv"), TestEvents.file("south.csv"));
+        Instant arrival = offices.lone.clock.instant();
+        for (FileRef file : together) {
+            offices.lone.job.take(
+                    StageEvent.ofFile(file, arrival, TestEvents.arrived(file).data()));
+        }
+        assertThat(after(5)).isEmpty();
+        finish(together.get(0), arrival);
+        assertThat(after(5)).as("one is on its way").isEmpty();
+
+        finish(together.get(1), arrival);
+
+        assertThat(after(0)).containsExactly("2026-01-01 2026-01-31");
+    }
+
+    private void finish(FileRef file, Instant arrival) throws Exception {
+        store(arrival, file.name(), "2026-01");
+        offices.seal(file.name(), "", 1);
     }
 
     @Test
@@ -154,6 +177,10 @@ class PeriodReportsTest {
 
     /** Commits a file with a row in each of these months, or with one that has no date. */
     private void store(String name, String... months) throws Exception {
+        store(offices.lone.clock.instant(), name, months);
+    }
+
+    private void store(Instant arrival, String name, String... months) throws Exception {
         List<Span> spans = Stream.of(months)
                 .map(month -> YearMonth.parse(month).atDay(15).atStartOfDay())
                 .map(day -> new Span(day, day))
@@ -166,8 +193,7 @@ class PeriodReportsTest {
                 .job
                 .history(Offices.DATASET)
                 .seal(
-                        TestHistory.entry(TestEvents.file(name), "", 1, offices.lone.clock.instant())
-                                .build(),
+                        TestHistory.entry(TestEvents.file(name), "", 1, arrival).build(),
                         new Version.Facts("", spans.stream().reduce(Span::plus), Optional.empty(), Optional.empty()),
                         new Effect(
                                 slices.isEmpty()

@@ -8,6 +8,7 @@ import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.state.file.FileGroup;
 import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
@@ -45,11 +46,14 @@ public final class PeriodReports {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodReports.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** How long no further change must come after a single one. */
+    /** How long no further file must arrive after a single one, and no further change after any other. */
     private static final Duration SHORT_REST = Duration.ofSeconds(2);
 
     /** The same while files keep coming, as from a folder that is synchronised. */
     private static final Duration LONG_REST = Duration.ofSeconds(30);
+
+    /** Files that arrive within this time count as a single one. */
+    private static final Duration TOGETHER = Duration.ofSeconds(1);
 
     /** A dataset that never rests is reported so often. */
     private static final Duration MAX_DELAY = Duration.ofHours(1);
@@ -60,6 +64,7 @@ public final class PeriodReports {
     private final LedgerFiles hdfs;
     private final FileStates files;
     private final Clock clock;
+    private final Signal signal = new Signal();
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
     private final SavedReports saved;
@@ -69,31 +74,38 @@ public final class PeriodReports {
     /**
      * The newest change of a dataset.
      *
-     * @param versions how many the dataset has, by which an arrival is recognised
-     * @param arrival when the last one was seen
      * @param first when the oldest change that is not reported was seen
      * @param due when it is reported, unless another one follows; empty once it is
      */
-    private record Seen(long number, int versions, Instant arrival, Instant first, Optional<Instant> due) {
-        private static final Seen NOTHING = new Seen(0, 0, Instant.EPOCH, Instant.EPOCH, Optional.empty());
+    private record Seen(Position position, Arrivals arrivals, Instant first, Optional<Instant> due) {
+        private static final Seen NOTHING = new Seen(
+                new Position(0, 0), new Arrivals(Instant.EPOCH, Instant.EPOCH), Instant.EPOCH, Optional.empty());
 
-        private Seen then(DatasetState state, Instant now) {
-            if (state.number() == number) {
-                return this;
-            }
-            int count = state.versions().size();
-            boolean keepsComing = count > versions && now.isBefore(arrival.plus(LONG_REST));
-            Instant rested = now.plus(keepsComing ? LONG_REST : SHORT_REST);
+        private Seen then(Position next, Arrivals arrived, Instant rested, Instant now) {
             return new Seen(
-                    state.number(),
-                    count,
-                    count > versions ? now : arrival,
+                    next,
+                    arrived,
                     due.isPresent() ? first : now,
                     Optional.of(due.filter(rested::isBefore).orElse(rested)));
         }
 
         private Seen dueAt(Optional<Instant> time, Instant now) {
-            return new Seen(number, versions, arrival, now, time);
+            return new Seen(position, arrivals, now, time);
+        }
+    }
+
+    /** The number of a change, and how many versions the dataset has then, by which an arrival is recognised. */
+    private record Position(long number, int versions) {}
+
+    /** The first and the last of some arrivals without a long rest between them. */
+    private record Arrivals(Instant first, Instant last) {
+        private Arrivals then(Instant arrival) {
+            return new Arrivals(arrival.isBefore(last.plus(LONG_REST)) ? first : arrival, arrival);
+        }
+
+        /** The time of processing counts as rest. */
+        private Instant rested() {
+            return last.plus(last.isBefore(first.plus(TOGETHER)) ? SHORT_REST : LONG_REST);
         }
     }
 
@@ -113,6 +125,12 @@ public final class PeriodReports {
         this.clock = clock;
         this.reports = new AutomaticReports(events, files, moments);
         this.saved = new SavedReports(new FormStore(hdfs));
+        histories.onNews((dataset, news) -> signal.raise());
+    }
+
+    /** Raised when a dataset has changed. */
+    public Signal signal() {
+        return signal;
     }
 
     /** Looks once; returns when to look again. One dataset that can't be read does not hold up the others. */
@@ -183,25 +201,52 @@ public final class PeriodReports {
 
     private void look(DatasetContract contract, Instant now) {
         String dataset = contract.dataset();
-        Seen before = seen.getOrDefault(dataset, Seen.NOTHING);
-        Seen known = histories.read(dataset, state -> before.then(state, now)).orElse(before);
-        seen.put(dataset, known);
+        Seen known = follow(dataset, now);
         boolean mayWait = now.isBefore(known.first().plus(MAX_DELAY));
         if (known.due().isEmpty() || (mayWait && now.isBefore(known.due().get()))) {
             return;
         }
         try {
             if (hasStandardOnChange(contract) || !saved.onChange(contract).isEmpty()) {
-                if (mayWait && isWorking(dataset)) {
+                if (mayWait && (isWorking(dataset) || hasNews(dataset, known))) {
                     return;
                 }
-                report(contract, known.number(), now);
+                report(contract, known.position().number(), now);
             }
             seen.put(dataset, known.dueAt(Optional.empty(), now));
         } catch (IOException e) {
             LOG.warn("the changes of {} can't be read; trying again in {} s", dataset, LONG_REST.toSeconds(), e);
             seen.put(dataset, known.dueAt(Optional.of(now.plus(LONG_REST)), now));
         }
+    }
+
+    private Seen follow(String dataset, Instant now) {
+        Seen known = seen.getOrDefault(dataset, Seen.NOTHING);
+        Position position = histories
+                .read(
+                        dataset,
+                        state -> new Position(state.number(), state.versions().size()))
+                .orElse(known.position());
+        if (position.number() == known.position().number()) {
+            return known;
+        }
+        if (position.versions() > known.position().versions()) {
+            Instant arrival = database.inTransaction(transaction -> files.lastArrival(transaction, dataset))
+                    .filter(now::isAfter)
+                    .orElse(now);
+            Arrivals arrivals = known.arrivals().then(arrival);
+            known = known.then(position, arrivals, arrivals.rested(), now);
+        } else {
+            known = known.then(position, known.arrivals(), now.plus(SHORT_REST), now);
+        }
+        seen.put(dataset, known);
+        return known;
+    }
+
+    /** The event of the last file may be here before its change. */
+    private boolean hasNews(String dataset, Seen known) throws IOException {
+        return histories.readNewest(dataset, DatasetState::number)
+                != known.position().number();
     }
 
     private boolean isWorking(String dataset) {

@@ -217,6 +217,16 @@ public final class FileStates {
                 since);
     }
 
+    /** When the newest file of a dataset was found to be complete. */
+    public Optional<Instant> lastArrival(Transaction transaction, String dataset) {
+        return transaction
+                .query(
+                        "select max(arrived_at) as arrived from landed_file where dataset = ?",
+                        row -> Transaction.instant(row, "arrived"),
+                        dataset)
+                .get(0);
+    }
+
     /** When the rows of a known file of a dataset last changed since a moment; empty while others are stored anew. */
     public Optional<Instant> newestChange(Transaction transaction, String dataset, Instant since) {
         List<Object> working = new ArrayList<>(List.of(dataset));
