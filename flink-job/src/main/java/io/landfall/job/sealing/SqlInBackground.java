@@ -9,6 +9,7 @@ import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.sql.ApplySql;
 import io.landfall.rows.sql.PreemptedException;
+import io.landfall.rows.sql.SharedSqlProcess;
 import io.landfall.rows.sql.SqlSlots;
 import io.landfall.rows.sql.TypedFile;
 import io.landfall.rows.storage.FileResult;
@@ -37,6 +38,7 @@ final class SqlInBackground implements AutoCloseable {
     private static final Duration LONGEST_END = Duration.ofSeconds(10);
 
     private final Hdfs hdfs;
+    private final SharedSqlProcess process;
     private final ApplySql sql;
     private final Map<String, ExecutorService> threads = new HashMap<>();
     private final SqlSlots slots = new SqlSlots();
@@ -44,7 +46,8 @@ final class SqlInBackground implements AutoCloseable {
 
     SqlInBackground(Hdfs hdfs, JobSettings settings) {
         this.hdfs = hdfs;
-        this.sql = new ApplySql(hdfs, hdfs, settings.sqlMemory(), settings.sqlTime());
+        this.process = SharedSqlProcess.open(settings.sqlMemory(), settings.sqlTime());
+        this.sql = new ApplySql(hdfs, hdfs, process.process());
     }
 
     /**
@@ -138,7 +141,7 @@ final class SqlInBackground implements AutoCloseable {
                     LOG.warn("the SQL of a file goes on after its task's end");
                 }
             }
-            sql.close();
+            process.close();
         } catch (IOException | InterruptedException e) {
             LOG.warn("a process for SQL may be left", e);
         }

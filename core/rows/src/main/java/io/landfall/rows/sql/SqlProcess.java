@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,9 @@ public final class SqlProcess implements AutoCloseable {
 
     private static final int ATTEMPTS = 3;
 
+    /** Processes that wait for the next file of their dataset. Each holds some hundred megabytes. */
+    private static final int MAX_USED = 3;
+
     /** After longer work a process may hold much memory, and a new start costs little beside it. */
     private static final Duration MAX_WORK_BEFORE_REUSE = Duration.ofSeconds(10);
 
@@ -68,10 +74,9 @@ public final class SqlProcess implements AutoCloseable {
     private final long memory;
     private final Duration time;
     private @Nullable ChildJvm next;
-    private @Nullable Used used;
 
-    /** A process that has seen rows and SQL of one dataset, and gets no others. */
-    private record Used(String dataset, ChildJvm child) {}
+    /** Each has seen rows and SQL of one dataset, and gets no others. The one that has waited longest is first. */
+    private final Map<String, ChildJvm> used = new LinkedHashMap<>();
 
     /**
      * Ends a process that goes beyond these limits.
@@ -147,26 +152,34 @@ public final class SqlProcess implements AutoCloseable {
     }
 
     private boolean hasUsed(String dataset) {
-        return used != null
-                && used.dataset().equals(dataset)
-                && used.child().process().isAlive();
+        ChildJvm child = used.get(dataset);
+        return child != null && child.process().isAlive();
     }
 
     private synchronized Optional<ChildJvm> takeUsed(String dataset) {
-        if (!hasUsed(dataset)) {
-            return Optional.empty();
-        }
-        ChildJvm ready = Objects.requireNonNull(used).child();
-        used = null;
-        return Optional.of(ready);
+        return hasUsed(dataset) ? Optional.ofNullable(used.remove(dataset)) : Optional.empty();
     }
 
-    private synchronized void replaceUsed(@Nullable Used other) throws IOException {
-        Used before = used;
-        used = other;
-        if (before != null) {
-            before.child().close();
+    private synchronized void keep(String dataset, ChildJvm child) throws IOException {
+        end(dataset);
+        if (used.size() == MAX_USED) {
+            end(used.keySet().iterator().next());
         }
+        used.put(dataset, child);
+    }
+
+    private void end(String dataset) throws IOException {
+        ChildJvm child = used.remove(dataset);
+        if (child != null) {
+            child.close();
+        }
+    }
+
+    /** The ids of the processes that wait for a file of their dataset. */
+    synchronized Map<String, Long> waiting() {
+        return used.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().process().pid()));
     }
 
     /** What a process has answered, or else how it ended. */
@@ -187,7 +200,7 @@ public final class SqlProcess implements AutoCloseable {
             SqlAnswer answer = Json.read(Files.readAllBytes(folder.resolve(ANSWER)), SqlAnswer.class);
             isKept = answer.mistakes().isEmpty() && child.work().minus(before).compareTo(MAX_WORK_BEFORE_REUSE) < 0;
             if (isKept) {
-                replaceUsed(new Used(dataset, child));
+                keep(dataset, child);
             }
             return new Attempt(answer, true);
         } finally {
@@ -237,7 +250,9 @@ public final class SqlProcess implements AutoCloseable {
     /** Ends the processes that wait. */
     @Override
     public synchronized void close() throws IOException {
-        replaceUsed(null);
+        for (String dataset : List.copyOf(used.keySet())) {
+            end(dataset);
+        }
         if (next != null) {
             next.close();
             next = null;

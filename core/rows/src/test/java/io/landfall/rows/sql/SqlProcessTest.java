@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,9 +70,34 @@ class SqlProcessTest {
         return SqlWork.answer(folder, request(new ContractSql(sql, List.of()), isCheck));
     }
 
+    @Test
+    void tasksShareOneProcessForEachDatasetUntilTheLastEnds() throws Exception {
+        long wells;
+        try (SharedSqlProcess one = SharedSqlProcess.open(MEMORY, Duration.ofMinutes(2))) {
+            try (SharedSqlProcess other = SharedSqlProcess.open(MEMORY, Duration.ofMinutes(2))) {
+                wells = serving(other, "wells");
+                assertThat(serving(one, "pumps")).isNotEqualTo(wells);
+            }
+            assertThat(serving(one, "wells")).isEqualTo(wells);
+        }
+        assertThat(ProcessHandle.of(wells)).isEmpty();
+    }
+
+    /** The id of the process that has served a file. */
+    private long serving(SharedSqlProcess task, String dataset) throws Exception {
+        folder = Files.createTempDirectory(folder, dataset);
+        SqlRequest request = request(dataset, new ContractSql("CREATE VIEW result AS FROM input", List.of()), false);
+        assertThat(task.process().run(folder, request).mistakes()).isEmpty();
+        return Objects.requireNonNull(task.process().waiting().get(dataset));
+    }
+
     private SqlRequest request(ContractSql sql, boolean isCheck) throws Exception {
+        return request("wells", sql, isCheck);
+    }
+
+    private SqlRequest request(String dataset, ContractSql sql, boolean isCheck) throws Exception {
         Files.copy(rows, Files.createDirectories(folder.resolve(SqlProcess.IN)).resolve("0.parquet"));
-        FileRef file = new FileRef("wells", "0123456789abcdef", 1, "may.csv");
+        FileRef file = new FileRef(dataset, "0123456789abcdef", 1, "may.csv");
         return new SqlRequest(
                 sql,
                 List.of("0.parquet"),

@@ -31,6 +31,7 @@ import io.landfall.rows.hdfs.PinnedContracts;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.manifest.Manifest.Split;
 import io.landfall.rows.manifest.SqlInputs;
+import io.landfall.rows.sql.SharedSqlProcess;
 import io.landfall.rows.sql.standstill.EarlierRuns;
 import io.landfall.rows.validation.RuleScreen;
 import java.io.FileNotFoundException;
@@ -164,6 +165,7 @@ public final class LandUnit {
             return new Manifest(
                     claim.unit(), claim.date(), "", "", clock.instant(), files, List.of(), Optional.empty());
         }
+        SharedSqlProcess.expect(contract);
         if (!claim.unit().isOfMany()) {
             return landUnder(claim, contract);
         }
