@@ -64,6 +64,7 @@ public final class ReportRows {
 
     private final ReportSource source;
     private final MarkedRows ofFiles;
+    private final boolean mayPassMidnight;
     private final MarkedRows ofDays;
     private final ReportRemarks remarks;
     private @Nullable List<String> fileIds;
@@ -79,6 +80,8 @@ public final class ReportRows {
                         .toList());
         remarks.refuseOtherScales();
         this.ofFiles = read(stored);
+        this.mayPassMidnight = clock().filter(clock -> TimeOfDay.mayPassMidnight(ofFiles.all(), dayOfClock(), clock))
+                .isPresent();
         this.ofDays = ofFiles.map(this::withRoles).map(this::withinDays);
     }
 
@@ -259,16 +262,29 @@ public final class ReportRows {
                             .map(column -> value(column, role.getValue().type()))
                             .orElse(lit(null).cast(type(role.getValue().type()))));
         }
-        Optional<Column> clock = source.column(TIME).filter(time -> time.type() instanceof ColumnType.Time);
-        if (clock.isPresent()) {
-            org.apache.spark.sql.Column day = source.column(DATE)
-                    .map(date -> value(date, Kind.TIME).cast("date"))
-                    .orElse(lit(LocalDate.EPOCH));
-            return TimeOfDay.addTo(rows, JOINED_TIME, day, col(clock.get().name()))
+        if (mayPassMidnight) {
+            return TimeOfDay.addTo(rows, JOINED_TIME, dayOfClock(), clock().orElseThrow())
                     .withColumns(columns)
                     .drop(JOINED_TIME);
         }
         return columns.isEmpty() ? rows : rows.withColumns(columns);
+    }
+
+    /** The time of the rows, if it is a time of day. */
+    private Optional<org.apache.spark.sql.Column> clock() {
+        return source.column(TIME)
+                .filter(time -> time.type() instanceof ColumnType.Time)
+                .map(time -> col(time.name()));
+    }
+
+    private org.apache.spark.sql.Column joinedTime() {
+        return mayPassMidnight ? col(JOINED_TIME) : TimeOfDay.onDay(dayOfClock(), clock().orElseThrow());
+    }
+
+    private org.apache.spark.sql.Column dayOfClock() {
+        return source.column(DATE)
+                .map(date -> value(date, Kind.TIME).cast("date"))
+                .orElse(lit(LocalDate.EPOCH));
     }
 
     /** A row without a date belongs to no period, and has no place in a form that requires times. */
@@ -304,7 +320,7 @@ public final class ReportRows {
     private org.apache.spark.sql.Column value(Column column, Kind kind) {
         if (kind == Kind.TIME) {
             return column.type() instanceof ColumnType.Time
-                    ? col(JOINED_TIME)
+                    ? joinedTime()
                     : ElapsedTime.of(column)
                             .map(ElapsedTime::timestamp)
                             .orElseGet(() -> new TimeColumn(column.name(), column.type()).local());
