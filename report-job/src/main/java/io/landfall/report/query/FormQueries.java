@@ -23,9 +23,12 @@ import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -54,6 +57,7 @@ public final class FormQueries implements Results {
     private final ReportTables tables;
     private final Map<String, Object> options = new HashMap<>();
     private final Map<String, Dataset<Row>> views = new HashMap<>();
+    private final Set<String> registered = new HashSet<>();
     private final Map<String, ResultTable> results = new HashMap<>();
     private Optional<List<DatasetContract>> givenDatasets = Optional.empty();
     private final Map<String, TimeChart> chartsOfMarks = new HashMap<>();
@@ -317,7 +321,7 @@ public final class FormQueries implements Results {
     }
 
     /**
-     * A query or table as a view of the session.
+     * A query or table.
      *
      * @throws ReportRefusedException if there is none, or its SQL has a mistake
      */
@@ -337,16 +341,28 @@ public final class FormQueries implements Results {
         }
         String sql = source.form().queries().get(name);
         Dataset<Row> made = sql == null ? table(name, waiting) : query(name, sql, waiting);
-        made.createOrReplaceTempView("`" + name + "`");
-        views.put(name, made);
+        keep(name, made);
         waiting.remove(name);
         return made;
+    }
+
+    private void keep(String name, Dataset<Row> view) {
+        views.put(name, view);
+        registered.remove(name);
+    }
+
+    /** Lets SQL read a view. That takes as long as a small query, and most views are only read by the template. */
+    private void register(String name) {
+        if (registered.add(name)) {
+            Objects.requireNonNull(views.get(name)).createOrReplaceTempView("`" + name + "`");
+        }
     }
 
     private Dataset<Row> table(String name, Set<String> waiting) {
         if (Set.of("readings", "files", "completeness", "completeness_by_file", "expected", "report")
                 .contains(name)) {
             view("rows", waiting);
+            register("rows");
         }
         if (name.equals(PlanResult.TABLE) && Files.exists(source.form().folder().resolve(PlanResult.FILE))) {
             return PlanResult.of(spark, source.form().folder(), source.contract(), datasets(), figures());
@@ -362,6 +378,10 @@ public final class FormQueries implements Results {
 
     /** In brackets, so that nothing but a query is accepted. */
     private Dataset<Row> query(String name, String sql, Set<String> waiting) {
+        List<String> words = List.of(sql.toLowerCase(Locale.ROOT).split("\\W+", -1));
+        views.keySet().stream()
+                .filter(view -> words.contains(view.toLowerCase(Locale.ROOT)))
+                .forEach(this::register);
         while (true) {
             try {
                 return analysed(BEFORE + sql + "\n)");
@@ -369,13 +389,17 @@ public final class FormQueries implements Results {
                 String missing = e.getMessageParameters()
                         .getOrDefault("relationName", "")
                         .replace("`", "");
-                if (!"TABLE_OR_VIEW_NOT_FOUND".equals(e.getCondition()) || views.containsKey(missing)) {
+                if (!"TABLE_OR_VIEW_NOT_FOUND".equals(e.getCondition()) || registered.contains(missing)) {
                     throw mistake(source.form(), name, e);
                 }
+                boolean isNew = !views.containsKey(missing);
                 Dataset<Row> needed = view(missing, waiting);
-                if (source.form().queries().containsKey(missing) && needed.columns().length <= MOST_KEPT_COLUMNS) {
+                if (isNew
+                        && source.form().queries().containsKey(missing)
+                        && needed.columns().length <= MOST_KEPT_COLUMNS) {
                     computed(missing, needed);
                 }
+                register(missing);
             } catch (RuntimeException e) { // some constants are evaluated during the analysis
                 refuseMistake(name, e);
                 throw e;
@@ -391,9 +415,7 @@ public final class FormQueries implements Results {
         if (rows.size() > MOST_ROWS) {
             return Optional.empty();
         }
-        Dataset<Row> kept = spark.createDataFrame(rows, query.schema());
-        kept.createOrReplaceTempView("`" + name + "`");
-        views.put(name, kept);
+        keep(name, spark.createDataFrame(rows, query.schema()));
         ResultTable result = new ResultTable(
                 name, List.of(query.columns()), Explanations.inWords(rows, query.schema(), source.language()));
         results.put(name, result);
