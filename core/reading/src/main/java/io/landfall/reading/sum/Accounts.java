@@ -111,7 +111,9 @@ public final class Accounts {
         int at = 1;
         while (at < lines.length) {
             End end = endAt(at, lines[first], rest);
-            IntStream.range(at, at + end.lines).forEach(each -> found.set(lines[each]));
+            for (int each = at; each < at + end.lines; each++) {
+                found.set(lines[each]);
+            }
             if (end.hasOpening) {
                 found.set(lines[first]);
             }
@@ -131,8 +133,9 @@ public final class Accounts {
 
     private End endAt(int at, int first, Turnover rest) {
         int line = lines[at];
-        Turnover all = plus(rest, first);
-        if (!isClosing(line, first, rest) && side(line, rest) == 0 && side(line, all) == 0) {
+        double inWithFirst = rest.in.sum + (isOut(first) ? 0 : signed(first));
+        double outWithFirst = rest.out.sum - (isOut(first) ? signed(first) : 0);
+        if (!isClosing(line, first, rest) && side(line, rest) == 0 && side(line, inWithFirst, outWithFirst) == 0) {
             return End.NONE;
         }
         End opened = isRow.test(first) ? End.NONE : end(at, first, rest, true);
@@ -183,10 +186,14 @@ public final class Accounts {
 
     /** 1 or -1 if a line has what came in or what went out; otherwise 0. */
     private int side(int line, Turnover turnover) {
-        if (figures.side(line) >= 0 && isNear(figure(line), turnover.in.sum)) {
+        return side(line, turnover.in.sum, turnover.out.sum);
+    }
+
+    private int side(int line, double in, double out) {
+        if (figures.side(line) >= 0 && isNear(figure(line), in)) {
             return 1;
         }
-        return figures.side(line) <= 0 && isNear(-signed(line), turnover.out.sum) ? -1 : 0;
+        return figures.side(line) <= 0 && isNear(-signed(line), out) ? -1 : 0;
     }
 
     /** A statement may begin with its newest line. */
@@ -196,9 +203,12 @@ public final class Accounts {
                 || (isCalled.test(line) && isCalled.test(first) && isNear(signed(line), signed(first) - net));
     }
 
+    private boolean isOut(int line) {
+        return figures.side(line) == 0 ? figure(line) < 0 : figures.side(line) < 0;
+    }
+
     private Turnover plus(Turnover sum, int line) {
-        boolean isOut = figures.side(line) == 0 ? figure(line) < 0 : figures.side(line) < 0;
-        return isOut
+        return isOut(line)
                 ? new Turnover(sum.in, sum.out.plus(-signed(line)))
                 : new Turnover(sum.in.plus(signed(line)), sum.out);
     }
