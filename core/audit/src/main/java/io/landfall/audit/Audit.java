@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  */
 public final class Audit {
 
+    /** The values of at most so many rows are compared with their cells. */
+    public static final int MAX_COMPARED_ROWS = 5_000;
+
     private static final int MAX_AMOUNTS = 3;
 
     /** A workbook's sums have binary noise beyond so many digits. */

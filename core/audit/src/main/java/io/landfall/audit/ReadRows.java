@@ -15,9 +15,6 @@ import java.util.stream.Stream;
  */
 final class ReadRows {
 
-    /** The values of at most so many rows are compared with their cells. */
-    static final int MAX_COMPARED_ROWS = 5_000;
-
     private static final int MAX_COMPARED_CELLS = 100_000;
     private static final int MAX_COLUMNS = 64;
     private static final int MAX_CELLS = 2_000_000;
@@ -109,7 +106,7 @@ final class ReadRows {
                 present[field].set(line);
             }
         }
-        if (first.size() < Math.min(MAX_COMPARED_ROWS, MAX_COMPARED_CELLS / Math.max(1, fields.size()))) {
+        if (first.size() < Math.min(Audit.MAX_COMPARED_ROWS, MAX_COMPARED_CELLS / Math.max(1, fields.size()))) {
             Values values = new Values(new double[fields.size()], new String[fields.size()]);
             for (int field = 0; field < fields.size(); field++) {
                 Field.Type type = fields.get(field).type();

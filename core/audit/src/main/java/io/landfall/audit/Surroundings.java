@@ -39,7 +39,7 @@ final class Surroundings {
     }
 
     private boolean hasOwnHeaderAbove(int at) {
-        return lines.stream().limit(at).limit(ReadRows.MAX_COMPARED_ROWS).anyMatch(line -> isOwnHeader(line.row));
+        return lines.stream().limit(at).limit(Audit.MAX_COMPARED_ROWS).anyMatch(line -> isOwnHeader(line.row));
     }
 
     /** Whether most of its cells are in the names that the contract gives their fields. */

@@ -92,7 +92,7 @@ final class TableAudit {
                 left.add(row);
             }
             next[0] = row.line() + 1;
-            if (rejected.size() == ReadRows.MAX_COMPARED_ROWS) {
+            if (rejected.size() == Audit.MAX_COMPARED_ROWS) {
                 addRejected(rejected);
             }
             return left.size() < MAX_LEFT;

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -110,6 +111,19 @@ class StoredAtLandingTest {
         assertThat(outcome.manifest().splits()).hasSize(3);
         assertThat(outcome.storedAtLanding()).isEqualTo(3);
         assertThat(outcome.results()).allMatch(result -> result.contains("\"keys\":{"));
+    }
+
+    @Test
+    void aLongerFileWithATitleAndATotalIsNotReadAgain() throws IOException {
+        int[] tons = new Random(7).ints(20_000, 50_000, 90_000).toArray();
+        String text = IntStream.range(0, tons.length)
+                .mapToObj(n -> "A-" + n + ",east," + "x".repeat(220) + n + "," + tons[n] + "\n")
+                .collect(Collectors.joining(
+                        "",
+                        "Weights of March\n\n" + HEADER,
+                        "Total,,," + IntStream.of(tons).sum() + "\n"));
+
+        assertThat(compare(text).storedAtLanding()).isEqualTo(1);
     }
 
     @Test

@@ -104,6 +104,12 @@ public record Inspection(
                 growth);
     }
 
+    /** The same lines under another layout. */
+    public Inspection withLayout(TableLayout other) {
+        return new Inspection(
+                charset, header, entries, ranges, notes, companions, Optional.of(other), parameters, growth);
+    }
+
     public Inspection withRowDigest(String digest) {
         Optional<TableLayout> digested = layout.map(found -> new TableLayout(
                 found.format(),

@@ -118,6 +118,16 @@ public record Findings(
                 first);
     }
 
+    /** Whether a total has figures, and each is the sum of its field. */
+    public boolean addUpTo(Total total) {
+        return !total.values().isEmpty()
+                && total.values().entrySet().stream()
+                        .allMatch(cell -> TotalCheck.isSum(
+                                Integer.parseInt(cell.getKey()),
+                                cell.getValue(),
+                                field -> sums.getOrDefault(field, ColumnSum.NONE)));
+    }
+
     /** A note for each of the first columns in which a number lost digits. */
     public List<Message> lostDigits(DatasetContract contract) {
         return new TreeMap<>(rounded)

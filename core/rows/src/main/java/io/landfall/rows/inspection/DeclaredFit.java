@@ -97,17 +97,24 @@ final class DeclaredFit {
                 contract.format() == FileFormat.CSV && declared.entries().size() == 1
                         ? likeLastText(contract, content, declared)
                         : laidOut(contract, content, declared);
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        Inspection laidOut = found.get();
+        return found.isEmpty() ? Optional.empty() : proven(contract, original, found.get(), around, postponed);
+    }
+
+    /** An inspection of one table if its rows raise no doubt, or if the caller takes over the proof. */
+    static Optional<Inspection> proven(
+            DatasetContract contract,
+            Original original,
+            Inspection laidOut,
+            Surroundings around,
+            Predicate<LayoutProof> postponed)
+            throws IOException {
         // Some doubts depend on the first batch, which a short range would cut.
-        RecordRange first = declared.ranges().get(0);
-        LandedFile file = declared.entries().size() == 1 && first.end() - first.start() >= MIN_RANGE_BYTES
-                ? Previews.anonymous(original, laidOut, declared.ranges())
+        RecordRange first = laidOut.ranges().get(0);
+        LandedFile file = first.end() - first.start() >= MIN_RANGE_BYTES
+                ? Previews.anonymous(original, laidOut, laidOut.ranges())
                 : Previews.anonymous(original, laidOut);
         LayoutProof proof = new LayoutProof(contract, file, new PathOrder(contract, around.named()));
-        if (file.ranges().equals(declared.ranges()) && postponed.test(proof)) {
+        if (file.ranges().equals(laidOut.ranges()) && postponed.test(proof)) {
             return Optional.of(laidOut);
         }
         DeclaredFit fit = IDLE.poll();
@@ -156,11 +163,7 @@ final class DeclaredFit {
 
     private static Optional<Inspection> laidOut(
             DatasetContract contract, DeclaredContent content, Inspection declared) {
-        Optional<Table> table = declared.entries().size() > 1
-                        || !contract.reading().open().stream().allMatch(OpenTypes::isTopic)
-                        || !contract.reading().fromTitle().isEmpty()
-                        || contract.overview().summaries().form().isPresent()
-                        || TimeScale.isUnstated(contract)
+        Optional<Table> table = declared.entries().size() > 1 || needsSearch(contract)
                 ? Optional.empty()
                 : contract.format() == FileFormat.CSV
                         ? text(contract, content, declared)
@@ -177,6 +180,14 @@ final class DeclaredFit {
                 List.of(),
                 Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
                 Map.of()));
+    }
+
+    /** Whether a contract leaves something open that only the search settles. */
+    static boolean needsSearch(DatasetContract contract) {
+        return !contract.reading().open().stream().allMatch(OpenTypes::isTopic)
+                || !contract.reading().fromTitle().isEmpty()
+                || contract.overview().summaries().form().isPresent()
+                || TimeScale.isUnstated(contract);
     }
 
     /** With the note on absent columns that the search would give. */

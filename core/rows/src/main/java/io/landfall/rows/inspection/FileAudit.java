@@ -79,7 +79,7 @@ public final class FileAudit {
     public Findings run() throws IOException {
         List<AuditedTable> tables = tables();
         if (AuditBatch.isLongList(layout, declared, tables.get(0).rowCount())) {
-            Findings ofStart = run(List.of(start(tables.get(0))));
+            Findings ofStart = run(List.of(start(tables.get(0), 1)));
             if (ofStart.faults().isEmpty()) {
                 return ofStart;
             }
@@ -87,9 +87,15 @@ public final class FileAudit {
         return run(tables);
     }
 
-    /** The first batch of rows, and the cells down to its end. */
-    private AuditedTable start(AuditedTable whole) {
+    /** Audits the start of a text, as far as a whole audit would compare values with their cells. */
+    Findings ofStart() throws IOException {
+        return run(List.of(start(tables().get(0), Audit.MAX_COMPARED_ROWS)));
+    }
+
+    /** The first batches that have so many rows, and the cells down to their end. */
+    private AuditedTable start(AuditedTable whole, int rows) {
         long[] lastLine = {0};
+        long[] seen = {0};
         return new AuditedTable(
                 whole.entry(),
                 whole.sheet(),
@@ -98,7 +104,8 @@ public final class FileAudit {
                 batches -> read(0, batch -> {
                     batches.accept(batch);
                     lastLine[0] = batch.size() == 0 ? 0 : batch.line(batch.size() - 1);
-                    return batch.size() == 0;
+                    seen[0] += batch.size();
+                    return seen[0] < rows;
                 }),
                 whole.rowCount(),
                 whole.decided());

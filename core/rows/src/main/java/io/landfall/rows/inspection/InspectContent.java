@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads a landed file of any format, and says what it is made of. It tries the cheapest way first: head and tail of a large
- * text, then what the contract declares, then the search for a layout.
+ * text, then what the contract declares, then head and tail with a proof, then the search for a layout.
  */
 public final class InspectContent {
     /** Reason for a file that shows a defect of Landfall. */
@@ -238,7 +238,7 @@ public final class InspectContent {
         try (InputStream in = container.open(data.get(0).number())) {
             return new SampledText(
                             contract, isPlain ? rangeBytes : Long.MAX_VALUE, isPlain ? original.length() : 0, answers)
-                    .read(in, data.get(0), isPlain);
+                    .read(in, data.get(0), isPlain, ScanInPassing.LARGE_BYTES);
         }
     }
 
@@ -257,6 +257,14 @@ public final class InspectContent {
 
     private static FileFormat formatOf(Container container, List<Container.Entry> data) throws IOException {
         return Formats.of(container, ZipContent.likelyTables(data).get(0).number());
+    }
+
+    private Optional<Inspection> provenByItsEnds(
+            Original original, Container container, List<Container.Entry> data, Decisions decisions)
+            throws IOException {
+        return answers.isEmpty() && data.size() == 1 && formatOf(container, data) == FileFormat.CSV
+                ? new SampledFit(contract, rangeBytes, postponed).check(original, container, data.get(0), decisions)
+                : Optional.empty();
     }
 
     private Inspection whole(Original original, Container container, List<Container.Entry> data, Decisions decisions)
@@ -282,6 +290,10 @@ public final class InspectContent {
             if (refusal.coded().code().equals("text.trailer-rows")) {
                 throw refusal;
             }
+            Optional<Inspection> sampled = provenByItsEnds(original, container, data, decisions);
+            if (sampled.isPresent()) {
+                return sampled.get();
+            }
             try {
                 return search.inspect(data, decisions);
             } catch (UnreadableFileException e) {
@@ -300,7 +312,8 @@ public final class InspectContent {
             return fitting.get();
         }
         if (contract.findsLayout()) {
-            return search.inspect(data, decisions);
+            Optional<Inspection> sampled = provenByItsEnds(original, container, data, decisions);
+            return sampled.isPresent() ? sampled.get() : search.inspect(data, decisions);
         }
         decisions.readAsDeclared();
         try {

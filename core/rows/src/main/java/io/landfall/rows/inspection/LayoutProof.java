@@ -2,9 +2,11 @@ package io.landfall.rows.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.reading.Total;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.reading.landed.LandedFile;
+import io.landfall.reading.layout.Findings;
 import io.landfall.reading.spelling.PathOrder;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.parsing.SliceBatch;
@@ -13,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Decides, batch by batch, whether the rows of one file prove the layout that its contract declares. Use it for one pass only. */
+/** Decides, batch by batch, whether the rows of one file prove the layout that its contract declares, or that its ends gave. Use it for one pass only. */
 public final class LayoutProof {
     private static final Pattern SHORT_YEAR = Pattern.compile("(?<![yu])(yy|uu)(?![yu])");
 
@@ -21,11 +23,17 @@ public final class LayoutProof {
     private final long rows;
     private final boolean isText;
     private final boolean isCharsetProven;
+    private final boolean isSampled;
+    private final Optional<Total> total;
+    private Findings seen = Findings.NONE;
     private Optional<ValidRows> valid = Optional.empty();
 
     LayoutProof(DatasetContract contract, LandedFile file, PathOrder path) {
         RecordRange last = file.ranges().get(file.ranges().size() - 1);
         this.path = path;
+        this.isSampled =
+                file.layout().filter(layout -> layout.tables().get(0).sampled()).isPresent();
+        this.total = file.layout().flatMap(layout -> layout.tables().get(0).total());
         this.rows = last.firstRow() + last.rows() - 1;
         this.isText = contract.format() == FileFormat.CSV;
         // A header in ASCII does not prove a charset of one byte a character.
@@ -64,8 +72,19 @@ public final class LayoutProof {
                 && typed.rejected().stream().noneMatch(row -> row.rule().equals("unique"))
                 && screen.isPlain(batch, typed)
                 && !contradictsPath(batch, typed)
+                && (!isSampled || agreesWithEnds(typed, batch.firstRow() + batch.rows() > rows))
                 && !(isText && batch.firstRow() == 1 && FirstRows.haveValuesWrittenOnce(batch))
                 && !(isText && valid.get().raiseDoubt(typed, batch.firstRow() + batch.rows() > rows));
+    }
+
+    /** Each figure of a total must be the sum of its column. What a rejected row means for it, and a row of another length, are left to the search. */
+    private boolean agreesWithEnds(TypedBatch typed, boolean isLast) {
+        Findings ofBatch = typed.findings();
+        seen = seen.plus(new Findings(ofBatch.sums(), ofBatch.doubt()));
+        return seen.doubt().isEmpty()
+                && typed.rejected().stream()
+                        .allMatch(row -> total.isEmpty() && !row.column().isEmpty())
+                && (!isLast || total.stream().allMatch(seen::addUpTo));
     }
 
     private boolean contradictsPath(SliceBatch batch, TypedBatch typed) {

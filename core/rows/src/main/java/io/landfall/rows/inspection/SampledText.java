@@ -83,14 +83,16 @@ final class SampledText {
         this.finder = LayoutSearch.finder(contract, decisions);
     }
 
-    Optional<Inspection> read(InputStream in, Container.Entry entry, boolean seekable) throws IOException {
+    /** Empty unless the text is longer than so many bytes. */
+    Optional<Inspection> read(InputStream in, Container.Entry entry, boolean seekable, long minBytes)
+            throws IOException {
         byte[] block = new byte[BLOCK];
         int length;
         do {
             length = in.readNBytes(block, 0, BLOCK);
             see(block, length);
         } while (length == BLOCK && begun.isPresent());
-        return position > ScanInPassing.LARGE_BYTES ? finish(entry, seekable) : Optional.empty();
+        return position > minBytes ? finish(entry, seekable) : Optional.empty();
     }
 
     /** Takes the next {@link #BLOCK} bytes, or the last ones. */
