@@ -67,33 +67,28 @@ final class TextDictionary {
      */
     int ids(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int at) {
         int behind = at - from;
-        int n = atFirstSlot(texts, selection, from, to, ids, behind);
-        while (n < to) {
-            int id = id(texts.bytes(), texts.start(selection[n]), texts.length(selection[n]));
-            if (id == NO_ID) {
-                break;
+        byte[] source = texts.bytes();
+        guess(texts, selection, from, to, ids, behind);
+        for (int n = from; n < to; n++) {
+            int start = texts.start(selection[n]);
+            int length = texts.length(selection[n]);
+            if (ids[behind + n] == NO_ID || !isSame(ids[behind + n], source, start, length)) {
+                ids[behind + n] = id(source, start, length);
+                if (ids[behind + n] == NO_ID) {
+                    return n - from;
+                }
             }
-            ids[behind + n] = id;
-            n = atFirstSlot(texts, selection, n + 1, to, ids, behind);
         }
-        return n - from;
+        return to - from;
     }
 
-    /** Finds ids for as long as texts are in their first slot. Returns the index of the first other text. */
-    private int atFirstSlot(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int behind) {
+    /** Gives each text the id in its first slot. No branch depends on the table, so that its cache misses overlap. */
+    private void guess(ColumnVector.Texts texts, int[] selection, int from, int to, int[] ids, int behind) {
         byte[] source = texts.bytes();
         for (int n = from; n < to; n++) {
             int row = selection[n];
-            int start = texts.start(row);
-            int length = texts.length(row);
-            long key = EightBytes.key(source, start, length);
-            int id = table[place(key)] - 1;
-            if (id < 0 || !isSame(id, key, source, start, length)) {
-                return n;
-            }
-            ids[behind + n] = id;
+            ids[behind + n] = table[place(EightBytes.key(source, texts.start(row), texts.length(row)))] - 1;
         }
-        return to;
     }
 
     /** The id of a text, which is added if it is new. */
@@ -101,7 +96,7 @@ final class TextDictionary {
         long key = EightBytes.key(source, start, length);
         int place = place(key);
         while (table[place] != 0) {
-            if (isSame(table[place] - 1, key, source, start, length)) {
+            if (keys[table[place] - 1] == key && isSame(table[place] - 1, source, start, length)) {
                 return table[place] - 1;
             }
             place = (place + 1) & (table.length - 1);
@@ -113,10 +108,8 @@ final class TextDictionary {
         return (int) ((key * 0x9E3779B97F4A7C15L) >>> shift);
     }
 
-    /** Short texts are equal if their keys are equal. */
-    private boolean isSame(int id, long key, byte[] source, int start, int length) {
-        return keys[id] == key
-                && (key >= 0 || (length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length)));
+    private boolean isSame(int id, byte[] source, int start, int length) {
+        return length(id) == length && EightBytes.areEqual(bytes, start(id), source, start, length);
     }
 
     private boolean add(byte[] source, int start, int length, long key, int place) {
