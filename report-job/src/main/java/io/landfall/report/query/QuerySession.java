@@ -15,6 +15,9 @@ final class QuerySession {
     /** Up to here, compiling even single expressions and starting a second task take longer than the rows do. */
     private static final long FEW_VALUES = 100_000;
 
+    /** Few rows are much work if they are wide, since a report reads those of a recording once for each channel. */
+    private static final long MANY_VALUES = 5_000_000;
+
     private static final Map<String, String> FOR_FEW_VALUES = Map.of(
             "spark.sql.codegen.factoryMode", "NO_CODEGEN",
             "spark.sql.subexpressionElimination.enabled", "false",
@@ -52,8 +55,12 @@ final class QuerySession {
                 .map(file -> file.entry().rows())
                 .mapToLong(counts -> counts.stored() + counts.quarantined())
                 .sum();
-        if (rows * contract.columns().size() > FEW_VALUES) {
+        long values = rows * contract.columns().size();
+        if (values > FEW_VALUES) {
             FOR_FEW_VALUES.keySet().forEach(session.conf()::unset);
+        }
+        if (values > MANY_VALUES) {
+            session.conf().unset("spark.sql.codegen.wholeStage");
         }
     }
 }
