@@ -29,6 +29,7 @@ import io.landfall.reading.mark.MarkedSheets;
 import io.landfall.rows.inspection.ZipContent;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -47,6 +48,10 @@ public final class FileSample {
     public static final int MAX_COLUMNS = 5_000;
     private static final int MAX_MEMBERS = 100;
     private static final int KEPT_CHARACTERS = 2 << 20;
+
+    /** A Cyrillic letter has two bytes. */
+    private static final int KEPT_BYTES = 2 * KEPT_CHARACTERS;
+
     private static final int MIN_EXAMINED = 200;
     private static final int MIN_EXAMINED_OF_SAMPLE = 10;
 
@@ -293,7 +298,7 @@ public final class FileSample {
 
     private void add(FoundTable.Opened opened, Container container) throws IOException {
         add(opened);
-        if (container.kind() == Container.Kind.PLAIN && container.length() <= KEPT_CHARACTERS) {
+        if (container.kind() == Container.Kind.PLAIN && container.length() <= KEPT_BYTES) {
             allRows = opened.shortText()
                     .map(text -> text.allRows(
                             () -> Channels.newInputStream(file.original().open())));
@@ -336,7 +341,7 @@ public final class FileSample {
             column.isQuoted = opened.quoted().contains(column.header);
             column.isCut = !opened.end().isWhole() || opened.shortText().isPresent();
             if (opened.shortText().isPresent()) {
-                hasCloseKind |= ColumnTypes.isCloseToOtherKind(column);
+                hasCloseKind |= ColumnTypes.isCloseToOtherKind(column, PickRecords.WEIGHT_OF_REST);
                 if (column.field >= 0 && opened.shortText().get().isRepeated(column.field)) {
                     column.addRepetition();
                 }
@@ -450,6 +455,20 @@ public final class FileSample {
     /** Reads all rows of its only table again, if it lacks some of them and the file is not large. */
     public Optional<Grid> allRows() {
         return allRows;
+    }
+
+    /** All rows of one of its tables; empty if they are too many to be kept. It may read the file again. */
+    public Optional<List<Row>> everyRow(Table table) {
+        if (allRows.isEmpty()) {
+            return Optional.of(table.rows()).filter(Excerpt::isWhole).map(Excerpt::head);
+        }
+        List<Row> rows = new ArrayList<>();
+        try {
+            allRows.get().read(rows::add);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Optional.of(rows);
     }
 
     /** Whether it is one of several files of a folder, and no one chose it. */

@@ -121,7 +121,8 @@ public record FoundTable(
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
     Optional<Opened> againIn(Container container, SampleSize size, Decisions decisions) throws IOException {
         if (size.isAll()) {
-            return ShortText.like(this, container, size, decisions).map(FoundTable::of);
+            Optional<ShortText> text = ShortText.like(this, container, size, decisions);
+            return text.isEmpty() ? Optional.empty() : Optional.of(of(text.get()));
         }
         TextEnds ends = new TextEnds(container, 0, size.bytes());
         Optional<TextHead> head = headOf(ends.head(), decisions);
@@ -154,8 +155,11 @@ public record FoundTable(
         return Optional.of(new TextHead(text, Frame.of(head, 0, 1), 1, false));
     }
 
-    private static Opened of(ShortText text) {
-        return new Opened(framed(FileFormat.CSV, text.head()), text.rows(), NO_END, 0, List.of(), Optional.of(text));
+    private static Opened of(ShortText text) throws IOException {
+        TextHead head = text.head();
+        FoundTable table = framed(FileFormat.CSV, head)
+                .withTotals(head.text().grid(head.frame().bodyLine()), text.lines());
+        return new Opened(table, text.rows(), NO_END, 0, List.of(), Optional.of(text));
     }
 
     /** Whether it is a text whose first line, and nothing else, is its header. */

@@ -28,6 +28,9 @@ final class PickRecords implements FieldSink {
     /** For so many bytes of the head, one is taken from even places. */
     private static final int HEAD_PER_PLACE = 4;
 
+    /** What only the records behind the head have is so many times rarer among the picked ones. */
+    static final int WEIGHT_OF_REST = HEAD_PER_PLACE + 1;
+
     private static final int BLOCK = 1 << 20;
     private static final int MAX_BYTES = 48 << 20;
 

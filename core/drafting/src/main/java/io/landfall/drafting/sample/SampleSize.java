@@ -45,6 +45,11 @@ public record SampleSize(int bytes, int cells, long wholeBytes, int firstCells) 
         return new SampleSize(bytes, cells, wholeBytes, cells);
     }
 
+    /** For a text that is read as if there were no others. */
+    SampleSize alone() {
+        return wholeBytes == WHOLE_BYTES_AMONG_MANY ? new SampleSize(bytes, cells, ALL.wholeBytes, firstCells) : this;
+    }
+
     SampleSize amongSheets(int sheets) {
         return isAll() ? this : new SampleSize(Math.max(MIN_BYTES, bytes / sheets), cells);
     }

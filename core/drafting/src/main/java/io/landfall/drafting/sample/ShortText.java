@@ -34,9 +34,11 @@ final class ShortText {
 
     private final PickRecords.Picked picked;
     private final TextHead head;
+    private final Lines lines;
     private final List<Row> rows;
 
-    private ShortText(PickRecords.Picked picked, TextHead head, List<Row> rows) {
+    private ShortText(PickRecords.Picked picked, TextHead head, Lines lines, List<Row> rows) {
+        this.lines = lines;
         this.picked = picked;
         this.head = head;
         this.rows = rows;
@@ -75,8 +77,10 @@ final class ShortText {
 
     private static Optional<PickRecords.Picked> pick(
             Container container, int entry, CsvDialect dialect, SampleSize size) throws IOException {
+        // The rows of a compressed text are not read again, so a short one is read whole also among many.
+        SampleSize own = container.kind() == Container.Kind.PLAIN ? size : size.alone();
         try (InputStream in = container.open(entry)) {
-            return new PickRecords(size, container.length()).read(in, dialect);
+            return new PickRecords(own, container.length()).read(in, dialect);
         }
     }
 
@@ -104,7 +108,7 @@ final class ShortText {
         Lines lines = TableFinder.linesOfSample(body, frame);
         List<Row> rows = new ArrayList<>();
         TableFinder.withoutSkipped(body, lines).read(rows::add);
-        ShortText text = new ShortText(picked, head, rows);
+        ShortText text = new ShortText(picked, head, lines, rows);
         boolean isPlain = !rows.isEmpty()
                 && lines.groups().isEmpty()
                 && new SkippedLines(lines.skipped())
@@ -132,6 +136,11 @@ final class ShortText {
 
     TextHead head() {
         return head;
+    }
+
+    /** The lines of its picked text that are no rows. */
+    Lines lines() {
+        return lines;
     }
 
     /** The rows that were picked. */

@@ -173,10 +173,11 @@ public final class DraftSigns {
         boolean isJournal = true;
         for (FileSample file : files) {
             for (FileSample.Table table : file.tables()) {
-                List<Posting> postings = postings(table, amount, side);
+                Optional<List<Row>> whole = file.everyRow(table);
+                List<Posting> postings =
+                        postings(table, whole.orElse(table.rows().head()), amount, side);
                 ofTables.add(postings);
-                isJournal &=
-                        postings.isEmpty() || isJournal(postings, table.rows().isWhole());
+                isJournal &= postings.isEmpty() || isJournal(postings, whole.isPresent());
             }
         }
         // Files that have their signs already are rejected under the rule. Without it, they would be added to files
@@ -200,11 +201,11 @@ public final class DraftSigns {
         return Optional.of(Edit.of(amount.name(), Attribute.SIGN, value));
     }
 
-    private List<Posting> postings(FileSample.Table table, ColumnDraft amount, SignRule side) {
+    private List<Posting> postings(FileSample.Table table, List<Row> rows, ColumnDraft amount, SignRule side) {
         Optional<ColumnProfile> numbers = columns.in(table, amount.name());
         Optional<ColumnProfile> words = columns.in(table, side.column());
         List<Posting> postings = new ArrayList<>();
-        for (Row row : numbers.isEmpty() ? List.<Row>of() : table.rows().head()) {
+        for (Row row : numbers.isEmpty() ? List.<Row>of() : rows) {
             double value = Readings.number(row, numbers.orElseThrow());
             if (value != 0 && !Double.isNaN(value)) {
                 postings.add(new Posting(value, words.isEmpty() ? 0 : side.signOf(row.text(words.get().field))));

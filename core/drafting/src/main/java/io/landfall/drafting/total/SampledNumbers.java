@@ -54,16 +54,19 @@ final class SampledNumbers {
 
     /** Whether a total line of a file states the sum of all its rows, but for rounding. */
     boolean hasOwnTotal(ColumnDraft column) {
-        return tables.stream()
-                .filter(table ->
-                        !table.found().totals().isEmpty() && table.rows().isWhole())
-                .anyMatch(table -> columns.in(table, column.name())
-                        .filter(field -> isStated(table, field))
+        return files.stream()
+                .limit(MAX_FILES)
+                .anyMatch(file -> columns.in(file.tables().get(0), column.name())
+                        .filter(field -> isStated(file, field))
                         .isPresent());
     }
 
-    private static boolean isStated(FileSample.Table table, ColumnProfile field) {
-        double sum = table.rows().head().stream()
+    private static boolean isStated(FileSample file, ColumnProfile field) {
+        FileSample.Table table = file.tables().get(0);
+        if (table.found().totals().stream().noneMatch(line -> Double.isFinite(Readings.number(line, field)))) {
+            return false;
+        }
+        double sum = file.everyRow(table).orElse(List.of()).stream()
                 .mapToDouble(row -> Readings.number(row, field))
                 .filter(Double::isFinite)
                 .sum();

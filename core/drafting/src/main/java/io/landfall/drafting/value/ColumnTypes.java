@@ -81,13 +81,17 @@ public final class ColumnTypes {
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, column.header));
     }
 
-    /** Whether numbers or times are so mixed with other values that only a large sample shows the kind of a column. */
-    public static boolean isCloseToOtherKind(ColumnProfile column) {
+    /**
+     * Whether numbers or times are so mixed with other values that only a large sample shows the kind of a column.
+     *
+     * @param weight a value may be so many times as frequent in the file as in the sample
+     */
+    public static boolean isCloseToOtherKind(ColumnProfile column, int weight) {
         long values = column.count(Sign.VALUE) - column.count(Sign.MISSING_WORD);
         long typed = Math.max(
                 column.count(Sign.NUMBER),
                 column.count(Sign.DATE) + column.count(Sign.TIMESTAMP) + column.count(Sign.CLOCK));
-        return 4 * typed > values && 2 * FEW * (values - typed) > values;
+        return 2L * weight * typed > values && 2L * weight * FEW * (values - typed) > values;
     }
 
     /** So many of its values must have the type of a column. */

@@ -113,6 +113,7 @@ class LargeTextDraftTest {
                 surprise("a word among numbers", false, cells(AMOUNT, 1, any -> "soon")),
                 surprise("a word that recurs", true, cells(AMOUNT, 2, any -> "waived")),
                 surprise("many words", false, cells(AMOUNT, 500, i -> "ask " + Integer.toString(i, 36) + " first")),
+                surprise("one word in a sixth of the rows", true, cells(PIECES, ROWS / 6, any -> "XL")),
                 surprise("leading zeros", true, cells(PIECES, 1, any -> "007")),
                 surprise("a longer integer", true, cells(PIECES, 1, any -> "12345678901234567890")),
                 surprise("a date that shows the order", true, cells(DATE, 1, any -> "03/14/2026")),
@@ -176,6 +177,53 @@ class LargeTextDraftTest {
                     .extracting(row -> row.text(ORDER))
                     .isEqualTo(rows.get(6 * ROWS - 1).get(ORDER));
         }
+    }
+
+    @Test
+    void sumsAColumnThatOnlyItsTotalShowsToBeAnAmount() throws IOException {
+        List<List<String>> rows = sales(0, 3);
+        rows.add(sum("Total", rows));
+
+        assertThat(sameDraft(List.of(renamed(rows, "Pieces,Amount", "Alpha,Beta"))))
+                .contains("sums: [beta]");
+    }
+
+    @Test
+    void givesNoSignsToAJournalWhoseSidesAgreeOnlyAtItsEnd() throws IOException {
+        List<List<String>> rows = sales(0, 3);
+        for (int row = 0; row < ROWS / 2; row++) {
+            rows.get(row).set(REGION, "Debit");
+            rows.get(ROWS / 2 + row).set(REGION, "Credit");
+            rows.get(ROWS / 2 + row).set(AMOUNT, rows.get(row).get(AMOUNT));
+        }
+        assertThat(sameDraft(List.of(renamed(rows, "Region", "Side")))).doesNotContain("landfall.sign");
+
+        rows.get(MIDDLE).set(AMOUNT, "9999.99");
+
+        assertThat(sameDraft(List.of(renamed(rows, "Region", "Side")))).contains("landfall.sign");
+    }
+
+    private static SourceFile renamed(List<List<String>> rows, String header, String other) {
+        String text = new String(text(rows), StandardCharsets.US_ASCII);
+        return file("sales.csv", text.replace(header, other).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void keepsAllRowsOfAShortCompressedTextAmongMany() throws IOException {
+        List<List<String>> rows = sales(0, 3);
+        rows.addAll(sales(ROWS, 4));
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write(text(rows));
+        }
+
+        FileSample sample = FileSample.read(
+                file("sales.csv.gz", packed.toByteArray()),
+                CsvDialect.FIND_CHARSET,
+                SampleSize.allOf(100, 100L * packed.size()),
+                List.of());
+
+        assertThat(sample.tables().get(0).rows().head()).hasSize(2 * ROWS);
     }
 
     @Test
