@@ -13,6 +13,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +77,10 @@ class SalesFilesTest {
         assertThatThrownBy(() -> Agreement.checkSums("peer", data, List.of(result.toString())))
                 .hasMessageContainingAll(
                         "peer, case plain: sums",
-                        "amount=" + (data.contents().hundredths().get("amount") + 1));
+                        "amount="
+                                + (Objects.requireNonNull(
+                                                data.contents().hundredths().get("amount"))
+                                        + 1));
     }
 
     private static List<String> query(String sql) throws SQLException {
