@@ -160,6 +160,7 @@
                     <include>org/apache/hadoop/fs/Path*</include>
                     <include>org/apache/hadoop/io/Writable*</include>
                     <include>org/apache/hadoop/io/compress/*</include>
+                    <include>org/apache/hadoop/io/compress/zlib/ZlibCompressor*</include>
                     <include>org/apache/hadoop/mapreduce/*</include>
                     <include>org/apache/hadoop/mapreduce/lib/input/*</include>
                     <include>META-INF/NOTICE*</include>
