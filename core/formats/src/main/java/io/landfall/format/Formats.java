@@ -90,6 +90,11 @@ public final class Formats {
         return refusal(container.head(entry), isText(declared) && isText(of(container, entry)));
     }
 
+    /** Whether {@link #foreign} may refuse a text with these first {@link Container#HEAD} bytes. */
+    public static boolean seemsForeign(byte[] head) {
+        return refusal(head, true).isPresent();
+    }
+
     private static Optional<UnreadableFileException> refusal(byte[] head, boolean mustBeText) {
         return ForeignFormat.refusal(new String(head, StandardCharsets.ISO_8859_1))
                 .or(() -> mustBeText && ControlBytes.areBinary(head)

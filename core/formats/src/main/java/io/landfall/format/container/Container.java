@@ -31,7 +31,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
  */
 public final class Container implements Closeable {
     /** Number of bytes that are needed to detect the kind and the format. */
-    private static final int HEAD = 1_024;
+    public static final int HEAD = 1_024;
 
     /** From so many packed bytes on, an entry is unpacked in a thread of its own while its reader works. */
     private static final long MIN_READ_AHEAD = 1 << 20;

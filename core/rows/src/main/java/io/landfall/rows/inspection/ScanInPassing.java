@@ -3,11 +3,13 @@ package io.landfall.rows.inspection;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.TextCharset;
 import io.landfall.reading.landed.Inspection;
+import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,7 @@ public final class ScanInPassing implements Witness {
     private final DatasetContract contract;
     private final RecordScanner scanner;
     private final Optional<SampledText> large;
+    private final ByteArrayOutputStream head = new ByteArrayOutputStream();
     private boolean plain;
     private boolean begun;
     private Optional<UnreadableFileException> problem = Optional.empty();
@@ -57,6 +60,7 @@ public final class ScanInPassing implements Witness {
                     && !TextCharset.hasMarkOfUtf16(block, length)
                     && !isOtherwiseMarked(block, length);
         }
+        head.write(block, 0, Math.min(length, Container.HEAD - head.size()));
         if (problem.isPresent()) {
             return;
         }
@@ -77,6 +81,9 @@ public final class ScanInPassing implements Witness {
      * @throws UnreadableFileException if the text can't be read
      */
     public Optional<Inspection> finish() throws UnreadableFileException {
+        if (plain && Formats.seemsForeign(head.toByteArray())) {
+            return Optional.empty(); // the second look decides whether the file is refused for its kind
+        }
         if (problem.isPresent()) {
             throw problem.get();
         }
