@@ -112,6 +112,7 @@ public final class SqlCommand implements Callable<Integer> {
                 + (isGone ? "\n./landfall up starts the database; ./landfall status shows whether it runs" : "");
     }
 
+    @SuppressWarnings("SystemOut") // an error must not stand among the rows, which a program may read
     private void converse(Connection connection, BufferedReader input) throws IOException, SQLException {
         boolean isPerson = Boolean.getBoolean("landfall.interactive");
         if (isPerson) {
@@ -133,7 +134,7 @@ public final class SqlCommand implements Callable<Integer> {
                 try {
                     answer(connection, question.toString());
                 } catch (SQLException e) {
-                    out.println(e.getMessage());
+                    System.err.println(e.getMessage());
                     connection.rollback();
                 }
                 question.setLength(0);

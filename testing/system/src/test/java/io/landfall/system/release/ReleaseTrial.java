@@ -97,6 +97,16 @@ abstract class ReleaseTrial {
         assertThat(hdfs.list(HistoryLayout.FOLDER + "/" + Layout.PROBE)).isEmpty();
     }
 
+    /** The wait for the rows relies on this, since the publisher makes one table after the other. */
+    @Test
+    @Order(2)
+    void keepsTheErrorOfAQueryOutOfTheRows() throws Exception {
+        Said said = system.script().run("landfall", "SELECT * FROM not_there;\nSELECT 7 AS n;\n", "sql", "--json");
+
+        assertThat(said.out().lines().map(ReleaseTrial::json)).containsExactly(json("{\"n\": 7}"));
+        assertThat(said.err()).contains("not_there");
+    }
+
     /** The collector does not run, so the upgrade is unfinished until this writes its note. */
     private void checkAdoption(WebHdfs hdfs) throws Exception {
         eventually(() -> assertThat(UpgradeGate.unfinished(hdfs).orElse("")).endsWith(": collect"));
