@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Finds the balances and turnovers of an account by their arithmetic. A bank may write them like payments, with a date and a side:
@@ -42,11 +41,23 @@ public final class Accounts {
     private final int total;
 
     /** The payments of one side: their sum, and the largest. */
-    private record Side(double sum, double largest, int count) {
-        static final Side NONE = new Side(0, 0, 0);
+    private static final class Side {
+        private double sum;
+        private double largest;
+        private int count;
 
-        Side plus(double amount) {
-            return new Side(sum + amount, Math.max(largest, Math.abs(amount)), count + 1);
+        void add(double amount) {
+            sum += amount;
+            largest = Math.max(largest, Math.abs(amount));
+            count++;
+        }
+
+        Side copy() {
+            Side copy = new Side();
+            copy.sum = sum;
+            copy.largest = largest;
+            copy.count = count;
+            return copy;
         }
 
         /** Twice the same rent is no sum. */
@@ -57,7 +68,20 @@ public final class Accounts {
 
     /** What came in and went out, by the sides of the lines or else by their signs. */
     private record Turnover(Side in, Side out) {
-        static final Turnover NONE = new Turnover(Side.NONE, Side.NONE);
+        Turnover() {
+            this(new Side(), new Side());
+        }
+
+        /** Whether an amount is a balance or a turnover of these payments, with or without the first line, and on either side. */
+        boolean mayHaveSum(double amount, double first) {
+            double net = in.sum - out.sum;
+            return isNearInSize(amount, first + net)
+                    || isNearInSize(amount, first - net)
+                    || isNearInSize(amount, in.sum)
+                    || isNearInSize(amount, out.sum)
+                    || isNearInSize(amount, in.sum + first)
+                    || isNearInSize(amount, out.sum - first);
+        }
     }
 
     /** The lines that end a statement, and whether they prove its first line to be the opening balance. */
@@ -70,9 +94,7 @@ public final class Accounts {
         this.column = column;
         this.isRow = isRow;
         this.isCalled = isCalled;
-        int[] all = IntStream.range(0, figures.size())
-                .filter(line -> !Double.isNaN(figures.value(line, column)))
-                .toArray();
+        int[] all = withFigures(figures, column);
         int last = all.length - 1;
         boolean hasTotal = last > 0
                 && mayBeTotal.test(all[last])
@@ -82,6 +104,17 @@ public final class Accounts {
                         Arrays.stream(all, 0, last).mapToDouble(this::figure).sum());
         this.lines = hasTotal ? Arrays.copyOf(all, last) : all;
         this.total = hasTotal ? all[last] : -1;
+    }
+
+    private static int[] withFigures(Figures figures, int column) {
+        int[] found = new int[figures.size()];
+        int count = 0;
+        for (int line = 0; line < found.length; line++) {
+            if (!Double.isNaN(figures.value(line, column))) {
+                found[count++] = line;
+            }
+        }
+        return count == found.length ? found : Arrays.copyOf(found, count);
     }
 
     /**
@@ -107,10 +140,12 @@ public final class Accounts {
     private BitSet proven() {
         BitSet found = new BitSet();
         int first = 0;
-        Turnover rest = Turnover.NONE;
+        Turnover rest = new Turnover();
         int at = 1;
         while (at < lines.length) {
-            End end = endAt(at, lines[first], rest);
+            End end = rest.mayHaveSum(figure(lines[at]), signed(lines[first]))
+                    ? endAt(at, lines[first], rest)
+                    : End.NONE;
             for (int each = at; each < at + end.lines; each++) {
                 found.set(lines[each]);
             }
@@ -119,10 +154,10 @@ public final class Accounts {
             }
             if (end.lines > 0 || isCalled.test(lines[at])) {
                 first = at + end.lines;
-                rest = Turnover.NONE;
+                rest = new Turnover();
                 at = first + 1;
             } else {
-                rest = plus(rest, lines[at++]);
+                add(rest, lines[at++]);
             }
         }
         if (total >= 0 && !found.isEmpty()) {
@@ -132,12 +167,6 @@ public final class Accounts {
     }
 
     private End endAt(int at, int first, Turnover rest) {
-        int line = lines[at];
-        double inWithFirst = rest.in.sum + (isOut(first) ? 0 : signed(first));
-        double outWithFirst = rest.out.sum - (isOut(first) ? signed(first) : 0);
-        if (!isClosing(line, first, rest) && side(line, rest) == 0 && side(line, inWithFirst, outWithFirst) == 0) {
-            return End.NONE;
-        }
         End opened = isRow.test(first) ? End.NONE : end(at, first, rest, true);
         return opened.hasOpening || isCalled.test(first) ? opened : end(at, first, rest, false);
     }
@@ -186,14 +215,10 @@ public final class Accounts {
 
     /** 1 or -1 if a line has what came in or what went out; otherwise 0. */
     private int side(int line, Turnover turnover) {
-        return side(line, turnover.in.sum, turnover.out.sum);
-    }
-
-    private int side(int line, double in, double out) {
-        if (figures.side(line) >= 0 && isNear(figure(line), in)) {
+        if (figures.side(line) >= 0 && isNear(figure(line), turnover.in.sum)) {
             return 1;
         }
-        return figures.side(line) <= 0 && isNear(-signed(line), out) ? -1 : 0;
+        return figures.side(line) <= 0 && isNear(-signed(line), turnover.out.sum) ? -1 : 0;
     }
 
     /** A statement may begin with its newest line. */
@@ -203,14 +228,22 @@ public final class Accounts {
                 || (isCalled.test(line) && isCalled.test(first) && isNear(signed(line), signed(first) - net));
     }
 
-    private boolean isOut(int line) {
-        return figures.side(line) == 0 ? figure(line) < 0 : figures.side(line) < 0;
+    private void add(Turnover sum, int line) {
+        int side = figures.side(line);
+        double figure = figure(line);
+        if (side < 0) {
+            sum.out.add(figure);
+        } else if (side == 0 && figure < 0) {
+            sum.out.add(-figure);
+        } else {
+            sum.in.add(figure);
+        }
     }
 
     private Turnover plus(Turnover sum, int line) {
-        return isOut(line)
-                ? new Turnover(sum.in, sum.out.plus(-signed(line)))
-                : new Turnover(sum.in.plus(signed(line)), sum.out);
+        Turnover more = new Turnover(sum.in.copy(), sum.out.copy());
+        add(more, line);
+        return more;
     }
 
     private double figure(int line) {
@@ -219,6 +252,10 @@ public final class Accounts {
 
     private double signed(int line) {
         return figures.side(line) < 0 ? -figure(line) : figure(line);
+    }
+
+    private static boolean isNearInSize(double one, double other) {
+        return isNear(Math.abs(one), Math.abs(other));
     }
 
     private static boolean isNear(double one, double other) {

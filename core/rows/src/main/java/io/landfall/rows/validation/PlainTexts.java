@@ -3,42 +3,54 @@ package io.landfall.rows.validation;
 import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
 
-/** The texts of a column that looked suspect and turned out to be plain, by their bytes. It takes no more once it is full. */
+/**
+ * The texts of a column that looked suspect and turned out to be plain, by their {@linkplain EightBytes#key keys} of 64 bits. It takes no
+ * more once it is full.
+ */
 final class PlainTexts {
     private static final int MIN_SLOTS = 64;
     private static final int MAX_SLOTS = 1 << 16;
-    private static final int MAX_LENGTH = 128;
     private static final int SLOTS_PER_TEXT = 4;
 
-    private byte[][] slots = new byte[MIN_SLOTS][];
+    /** No text has this key. */
+    private static final long FREE = Long.MAX_VALUE;
+
+    private long[] slots = free(MIN_SLOTS);
     private int size;
 
     boolean contains(byte[] data, int from, int to) {
-        return to - from <= MAX_LENGTH && slots[slot(data, from, to)] != null;
+        return slots[slot(EightBytes.key(data, from, to - from))] != FREE;
     }
 
     /** Adds a text that it does not contain. */
     void add(byte[] data, int from, int to) {
-        if (to - from > MAX_LENGTH || size * SLOTS_PER_TEXT >= MAX_SLOTS) {
+        if (size * SLOTS_PER_TEXT >= MAX_SLOTS) {
             return;
         }
         if (++size * SLOTS_PER_TEXT > slots.length) {
-            byte[][] old = slots;
-            slots = new byte[2 * old.length][];
-            for (byte[] text : old) {
-                if (text != null) {
-                    slots[slot(text, 0, text.length)] = text;
+            long[] old = slots;
+            slots = free(2 * old.length);
+            for (long key : old) {
+                if (key != FREE) {
+                    slots[slot(key)] = key;
                 }
             }
         }
-        slots[slot(data, from, to)] = Arrays.copyOfRange(data, from, to);
+        long key = EightBytes.key(data, from, to - from);
+        slots[slot(key)] = key;
     }
 
-    /** The slot of a text, or the free one that it would get. */
-    private int slot(byte[] data, int from, int to) {
+    private static long[] free(int count) {
+        long[] slots = new long[count];
+        Arrays.fill(slots, FREE);
+        return slots;
+    }
+
+    /** The slot of a key, or the free one that it would get. */
+    private int slot(long key) {
         int mask = slots.length - 1;
-        int slot = (int) ((EightBytes.key(data, from, to - from) * 0x9E3779B97F4A7C15L) >>> 48) & mask;
-        while (slots[slot] != null && !Arrays.equals(slots[slot], 0, slots[slot].length, data, from, to)) {
+        int slot = (int) ((key * 0x9E3779B97F4A7C15L) >>> 48) & mask;
+        while (slots[slot] != key && slots[slot] != FREE) {
             slot = (slot + 1) & mask;
         }
         return slot;
