@@ -44,7 +44,8 @@ import java.util.concurrent.Executors;
 
 /**
  * Processes the files of a folder with the job's own stages and commands, in this process and over a store in a local folder. Each call
- * returns when nothing is left to do. It only reads the folder, whatever a contract's {@code landfall.after} says.
+ * returns when nothing is left to do. It only reads the folder, whatever a contract's {@code landfall.after} says. Large files are not
+ * copied, so a call fails if it needs one that was changed after it landed.
  */
 public final class DirectJob implements AutoCloseable {
     private static final String BY = "combine";

@@ -173,6 +173,11 @@ public final class Hdfs implements ContractFiles {
         return files.create(temporary);
     }
 
+    /** The same for the bytes of a local file, which a {@linkplain #scratchRoot scratch store} does not copy. */
+    public HdfsOutput create(String temporary, LinkedFile content) throws IOException {
+        return files.create(temporary, content);
+    }
+
     /** Gives a whole file its name, in place of what bore it. */
     public void publish(String temporary, String below) throws IOException {
         files.rename(temporary, below, true);

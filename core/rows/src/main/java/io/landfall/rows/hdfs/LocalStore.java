@@ -7,6 +7,8 @@ import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
@@ -19,8 +21,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +34,9 @@ import java.util.stream.Stream;
  * removed while threads still work. Listings are sorted, to give the same result on every system.
  */
 record LocalStore(Path root) implements Store {
+    /** The content of some files, which are empty on the disk. Windows lets few users make symbolic links. */
+    private static final Map<Path, LinkedFile> LINKS = new ConcurrentHashMap<>();
+
     /** A dataset may be named like a device of Windows. Such a name gets an underscore on the disk. */
     private Path path(String below) {
         return Path.of(root.toString(), Windows.BEFORE_DEVICE.matcher(below).replaceAll("_"));
@@ -45,10 +53,15 @@ record LocalStore(Path root) implements Store {
             BasicFileAttributes file =
                     existing(path, () -> Files.readAttributes(path(path), BasicFileAttributes.class));
             Instant modified = Instant.ofEpochMilli(file.lastModifiedTime().toMillis());
-            return Optional.of(new Hdfs.Child(path, Hdfs.name(path), file.isDirectory(), file.size(), modified));
+            long bytes = link(path).map(LinkedFile::bytes).orElse(file.size());
+            return Optional.of(new Hdfs.Child(path, Hdfs.name(path), file.isDirectory(), bytes, modified));
         } catch (FileNotFoundException e) {
             return Optional.empty();
         }
+    }
+
+    private Optional<LinkedFile> link(String path) {
+        return Optional.ofNullable(LINKS.get(path(path)));
     }
 
     private <T> T existing(String path, IoSupplier<T> call) throws IOException {
@@ -81,8 +94,11 @@ record LocalStore(Path root) implements Store {
     /** A channel, unlike the streams of java.io, lets Windows move and delete the open file. */
     @Override
     public HdfsStream open(String path) throws IOException {
-        SeekableByteChannel file = existing(path, () -> Files.newByteChannel(path(path)));
-        Buffer buffer = new Buffer(file);
+        Optional<LinkedFile> link = link(path);
+        SeekableByteChannel file =
+                existing(path, () -> link.isPresent() ? link.get().open() : Files.newByteChannel(path(path)));
+        InputStream bytes = Channels.newInputStream(file);
+        Buffer buffer = new Buffer(link.map(linked -> linked.checked(bytes)).orElse(bytes));
         return new HdfsStream(buffer) {
             @Override
             public long getPos() throws IOException {
@@ -99,8 +115,8 @@ record LocalStore(Path root) implements Store {
 
     /** Parquet reads its indexes byte by byte. */
     private static final class Buffer extends BufferedInputStream {
-        Buffer(SeekableByteChannel file) {
-            super(Channels.newInputStream(file));
+        Buffer(InputStream bytes) {
+            super(bytes);
         }
 
         int unread() {
@@ -112,6 +128,13 @@ record LocalStore(Path root) implements Store {
     public HdfsOutput create(String path) throws IOException {
         makeFolder(Hdfs.parent(path));
         return new HdfsOutput(Files.newOutputStream(path(path), StandardOpenOption.CREATE_NEW), () -> {});
+    }
+
+    @Override
+    public HdfsOutput create(String path, LinkedFile content) throws IOException {
+        create(path).close();
+        LINKS.put(path(path), content);
+        return new HdfsOutput(OutputStream.nullOutputStream(), () -> {});
     }
 
     @Override
@@ -135,17 +158,30 @@ record LocalStore(Path root) implements Store {
                     return false;
                 }
                 Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
+                moveLinks(path(from), path(to));
                 return true;
+            }
+        });
+    }
+
+    private static void moveLinks(Path from, Path to) {
+        LINKS.remove(to);
+        new HashMap<>(LINKS).forEach((place, content) -> {
+            if (place.startsWith(from)) {
+                LINKS.put(to.resolve(from.relativize(place)), content);
+                LINKS.remove(place);
             }
         });
     }
 
     @Override
     public void delete(String path, boolean withContent) throws IOException {
+        Path gone = path(path);
+        LINKS.keySet().removeIf(place -> place.startsWith(gone));
         if (withContent) {
-            FolderTree.remove(path(path));
+            FolderTree.remove(gone);
         } else {
-            Windows.patiently(() -> Files.deleteIfExists(path(path)));
+            Windows.patiently(() -> Files.deleteIfExists(gone));
         }
     }
 }

@@ -21,6 +21,11 @@ interface Store {
     /** Starts a new file, and makes missing folders. */
     HdfsOutput create(String path) throws IOException;
 
+    /** The same for the bytes of a local file. A store may drop what is written, and read that file instead. */
+    default HdfsOutput create(String path, LinkedFile content) throws IOException {
+        return create(path);
+    }
+
     /** Returns whether the folder exists now. */
     boolean makeFolder(String path) throws IOException;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,53 @@ class HdfsTest {
             }
         }
         assertThat(files.read("digits", 20_008, 3)).containsExactly('8', '9', '0');
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scratch:", "file:"})
+    void keepsTheBytesOfALinkedFileUnderEachNewName(String scheme) throws IOException {
+        Hdfs files = Hdfs.connect(scheme + folder);
+        link(files, "a/part");
+
+        files.move("a/part", "b/whole");
+        files.move("b", "c");
+
+        assertThat(files.length("c/whole")).isEqualTo(50_000);
+        assertThat(files.read("c/whole", 20_008, 3)).containsExactly('8', '9', '0');
+        assertThat(files.read("a/part")).isEmpty();
+        files.write("c/whole", new byte[] {1});
+        assertThat(files.readExisting("c/whole")).containsExactly(1);
+        link(files, "c/other");
+        files.deleteFolder("c");
+        assertThat(files.read("c/other")).isEmpty();
+        assertThat(folder.resolve("digits")).hasSize(50_000);
+    }
+
+    @Test
+    void givesNoByteOfALinkedFileThatWasChanged() throws IOException {
+        Hdfs files = Hdfs.connect(Hdfs.scratchRoot(folder));
+        LinkedFile source = link(files, "copy");
+        assertThat(folder.resolve("copy")).isEmptyFile();
+
+        try (HdfsStream in = files.open("copy")) {
+            assertThat(in.read()).isEqualTo('0');
+            Files.writeString(source.path(), "x".repeat(50_000));
+            Files.setLastModifiedTime(
+                    source.path(), FileTime.from(source.modified().plusSeconds(5)));
+            assertThatThrownBy(in::readAllBytes).hasMessageContaining("digits was changed");
+        }
+        Files.delete(source.path());
+        assertThatThrownBy(() -> files.read("copy")).hasMessageContaining("digits was removed");
+    }
+
+    private LinkedFile link(Hdfs files, String name) throws IOException {
+        Path source = Files.writeString(folder.resolve("digits"), "0123456789".repeat(5_000));
+        LinkedFile link =
+                new LinkedFile(source, 50_000, Files.getLastModifiedTime(source).toInstant());
+        try (HdfsOutput out = files.create(name, link)) {
+            Files.copy(source, out);
+        }
+        return link;
     }
 
     @Test

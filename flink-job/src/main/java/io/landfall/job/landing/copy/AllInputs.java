@@ -8,9 +8,11 @@ import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.InboxReader.MountException;
 import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.LinkedFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Reads files of the inbox, and what the collector fetched, which lies on HDFS until it has landed. */
@@ -50,6 +52,11 @@ public final class AllInputs implements Inputs {
     @Override
     public Input onThisHost(Input input) throws IOException, InaccessibleException {
         return isFetched(input) ? input : inbox.onThisHost(input);
+    }
+
+    @Override
+    public Optional<LinkedFile> link(Input input) throws IOException, InaccessibleException {
+        return isFetched(input) ? Optional.empty() : inbox.link(input);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.landfall.job.landing.copy.Inputs.Input;
 import io.landfall.rows.hdfs.Hashes;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.HdfsOutput;
+import io.landfall.rows.hdfs.LinkedFile;
 import io.landfall.rows.inspection.Witness;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,11 +58,12 @@ public final class CopyFile {
         Optional<MessageDigest> md5 = withMd5 ? Optional.of(Hashes.digest("MD5")) : Optional.empty();
         List<MessageDigest> digests = md5.map(second -> List.of(sha256, second)).orElse(List.of(sha256));
         String temporary = hdfs.temporary(target);
+        Optional<LinkedFile> link = inputs.link(input);
         boolean whole = false;
         try {
             long copied = 0;
             try (InputStream in = inputs.open(input);
-                    HdfsOutput out = hdfs.create(temporary);
+                    HdfsOutput out = link.isPresent() ? hdfs.create(temporary, link.get()) : hdfs.create(temporary);
                     BlockHasher hasher = new BlockHasher(digests)) {
                 while (copied <= input.bytes()) {
                     byte[] block = hasher.emptyBlock();

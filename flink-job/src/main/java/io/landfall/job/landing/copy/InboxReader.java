@@ -7,6 +7,7 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.rows.hdfs.FileNameCodec;
 import io.landfall.rows.hdfs.Hashes;
 import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.LinkedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
@@ -31,6 +33,9 @@ public final class InboxReader implements Inputs {
     private static final int TRIES = 6;
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long LONGEST_PAUSE_MILLIS = 15_000;
+
+    /** A smaller copy costs little, and a person may edit such a file while a question is open. */
+    private static final long MIN_LINKED_BYTES = 8 << 20;
 
     private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs", "apfs", "NTFS");
 
@@ -127,6 +132,15 @@ public final class InboxReader implements Inputs {
     public InputStream open(Input input) throws IOException, InaccessibleException {
         Path source = path(input.dataset(), input.name());
         return ofMount(() -> Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** Only the files of one folder stay; those of an inbox may be removed after landing. */
+    @Override
+    public Optional<LinkedFile> link(Input input) throws IOException, InaccessibleException {
+        Path source = path(input.dataset(), input.name());
+        return folders.equals(ONE_FOLDER) && input.bytes() >= MIN_LINKED_BYTES && isLocal(source)
+                ? Optional.of(new LinkedFile(source, input.bytes(), input.modified()))
+                : Optional.empty();
     }
 
     @Override

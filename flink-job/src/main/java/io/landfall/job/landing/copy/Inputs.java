@@ -2,9 +2,11 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
+import io.landfall.rows.hdfs.LinkedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -27,6 +29,11 @@ public interface Inputs {
     /** The version with the time that this host shows now, to be compared after reading. Another host may have found it. */
     default Input onThisHost(Input input) throws IOException, InaccessibleException {
         return input;
+    }
+
+    /** Its file, if that stays where it is and may be read again in place of a copy. */
+    default Optional<LinkedFile> link(Input input) throws IOException, InaccessibleException {
+        return Optional.empty();
     }
 
     /** Whether it is still this version. */
