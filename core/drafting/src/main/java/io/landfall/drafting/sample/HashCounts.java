@@ -23,6 +23,14 @@ final class HashCounts {
         return count + 1;
     }
 
+    HashCounts copy() {
+        HashCounts copy = new HashCounts();
+        copy.hashes = hashes.clone();
+        copy.counts = counts.clone();
+        copy.size = size;
+        return copy;
+    }
+
     /** The number of different hashes. */
     int size() {
         return size;

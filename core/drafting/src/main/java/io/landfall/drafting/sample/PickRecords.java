@@ -62,6 +62,7 @@ final class PickRecords implements FieldSink {
     private long headLines;
     private long headBytes;
     private long nextPlace;
+    private boolean isBehindHead;
     private boolean isUnusual;
     private boolean isMisquoted;
 
@@ -84,18 +85,36 @@ final class PickRecords implements FieldSink {
         this.length = length;
     }
 
+    /** Goes on at a later byte of the text, behind its head, and knows what the other one has seen so far. */
+    private PickRecords(PickRecords earlier, long start) {
+        this(earlier.size, earlier.length);
+        Arrays.setAll(fields, field -> earlier.fields[field] == null ? null : earlier.fields[field].copy());
+        offset = start;
+        cells = earlier.cells;
+        headBytes = earlier.headBytes;
+        isBehindHead = true;
+    }
+
     /** Empty if the text is short, if its quotes are broken, or if too much of it is unusual. */
-    Optional<Picked> read(InputStream in, CsvDialect dialect) throws IOException {
+    Optional<Picked> read(InputStream in, CsvDialect dialect, SecondHalf half) throws IOException {
         CsvParser parser =
                 new CsvParser(dialect, IntStream.range(0, fields.length).toArray(), 1);
         int parsed = 0;
         int end = 0;
         while (true) {
-            end += in.readNBytes(data, end, BLOCK - end);
-            boolean isEnd = end < BLOCK;
+            if (isBehindHead && cells >= size.cells()) {
+                half.offer(offset + end, dialect, start -> new PickRecords(this, start));
+            }
+            int wantedEnd = (int) Math.min(BLOCK, half.start() - offset);
+            end += in.readNBytes(data, end, wantedEnd - end);
+            boolean isEnd = end < wantedEnd;
             parsed = parser.parse(this, parsed, end, isEnd);
-            if (isMisquoted || picked.size() > MAX_BYTES || (isEnd ? parsed < end : settled == 0)) {
+            if (isMisquoted || picked.size() > MAX_BYTES || (isEnd ? parsed < end : end == BLOCK && settled == 0)) {
                 return Optional.empty();
+            }
+            Optional<Picked> rest = offset + end == half.start() ? half.take(parsed == end) : Optional.empty();
+            if (rest.isPresent()) {
+                return finish(end, rest.get());
             }
             if (isEnd) {
                 return finish(end);
@@ -110,11 +129,25 @@ final class PickRecords implements FieldSink {
         }
     }
 
+    private Optional<Picked> finish(int end, Picked rest) {
+        for (long record = Math.max(0, records - LAST_RECORDS); record < records; record++) {
+            settle((int) record & (LAST_RECORDS - 1));
+        }
+        picked.write(data, settled, end - settled);
+        picked.writeBytes(rest.bytes());
+        omitted += rest.omitted();
+        return picked.size() > MAX_BYTES ? Optional.empty() : result();
+    }
+
     private Optional<Picked> finish(int end) {
         if (omitted == 0 || offset + end <= size.wholeBytes()) {
             return Optional.empty();
         }
         picked.write(data, settled, end - settled);
+        return result();
+    }
+
+    private Optional<Picked> result() {
         BitSet repeated = new BitSet();
         for (int field = 0; field < fields.length; field++) {
             repeated.set(field, fields[field] != null && fields[field].isRepeated());
@@ -156,7 +189,8 @@ final class PickRecords implements FieldSink {
         ends[slot] = recordStart + recordLength;
         long position = offset + ends[slot];
         isUnusual |= outlines.add(count + (Math.min(line - lastLine, 3) << Integer.SIZE)) == 1;
-        if ((records < HEAD_RECORDS || cells < size.firstCells()) && position < MAX_HEAD_BYTES) {
+        isBehindHead |= (records >= HEAD_RECORDS && cells >= size.firstCells()) || position >= MAX_HEAD_BYTES;
+        if (!isBehindHead) {
             headLines = line;
             headBytes = position;
             isUnusual = true;

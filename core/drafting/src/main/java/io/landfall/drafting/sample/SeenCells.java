@@ -18,12 +18,22 @@ final class SeenCells {
     private static final long MIX = 0x9E3779B97F4A7C15L;
     private static final long HIGH_BITS = EightBytes.ONES << 7;
 
-    private final HashCounts values = new HashCounts();
-    private final HashCounts shapes = new HashCounts();
+    private HashCounts values = new HashCounts();
+    private HashCounts shapes = new HashCounts();
     private HashCounts all = new HashCounts();
     private boolean isRepeated;
     private int empty;
     private int notAscii;
+
+    /** A copy that finds the same cells unusual, and has compared none. */
+    SeenCells copy() {
+        SeenCells copy = new SeenCells();
+        copy.values = values.copy();
+        copy.shapes = shapes.copy();
+        copy.empty = empty;
+        copy.notAscii = notAscii;
+        return copy;
+    }
 
     /** Adds a cell. Returns whether it has a new value of a field with few values, or is among the first of its shape. */
     boolean isUnusual(byte[] data, int start, int length) {

@@ -79,8 +79,11 @@ final class ShortText {
             Container container, int entry, CsvDialect dialect, SampleSize size) throws IOException {
         // The rows of a compressed text are not read again, so a short one is read whole also among many.
         SampleSize own = container.kind() == Container.Kind.PLAIN ? size : size.alone();
-        try (InputStream in = container.open(entry)) {
-            return new PickRecords(own, container.length()).read(in, dialect);
+        try (InputStream in = container.open(entry);
+                SecondHalf half = container.kind() == Container.Kind.PLAIN
+                        ? SecondHalf.of(container.seekable(entry), SecondHalf.MIN_BYTES)
+                        : SecondHalf.ofStream()) {
+            return new PickRecords(own, container.length()).read(in, dialect, half);
         }
     }
 
