@@ -48,8 +48,7 @@ class SecondHalfTest {
 
         PickRecords.Picked picked = pick(records, lineEnd, 1).orElseThrow();
 
-        List<String> lines =
-                List.of(new String(picked.bytes(), StandardCharsets.UTF_8).split(lineEnd));
+        List<String> lines = List.of(new String(picked.bytes(), StandardCharsets.UTF_8).split(lineEnd));
         assertThat(unread).isGreaterThan(1 << 20);
         assertThat(lines)
                 .isSorted()

@@ -143,9 +143,8 @@ public final class Accounts {
         Turnover rest = new Turnover();
         int at = 1;
         while (at < lines.length) {
-            End end = rest.mayHaveSum(figure(lines[at]), signed(lines[first]))
-                    ? endAt(at, lines[first], rest)
-                    : End.NONE;
+            End end =
+                    rest.mayHaveSum(figure(lines[at]), signed(lines[first])) ? endAt(at, lines[first], rest) : End.NONE;
             for (int each = at; each < at + end.lines; each++) {
                 found.set(lines[each]);
             }
