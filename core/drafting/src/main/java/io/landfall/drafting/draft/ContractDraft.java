@@ -89,7 +89,7 @@ public record ContractDraft(
                         ? first.alike(file)
                         : FileSample.read(file, charset, size, List.of())));
         String stem = SectionsDraft.fits(samples)
-                ? SectionsDraft.nameOfForm(samples.get(0))
+                ? SectionsDraft.nameOfForm(samples)
                 : FileKind.stem(files.get(0).name());
         String name = dataset.isEmpty() ? CleanNames.dataset(stem) : dataset;
         return TableDraft.of(samples, name, "", questions).triedOn(files);

@@ -23,11 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Drafts the contract of a form with several sections: each section as a form of its own, which {@link MergedSections} joins. */
 final class SectionsDraft {
+    /** A code of ОКУД, by which budget forms are known. */
+    private static final String FORM_CODE = "0\\d{6}";
+
+    private static final Pattern FORM_NAME = Pattern.compile("\\p{L}{2}|\\p{L}-?\\d|" + FORM_CODE);
 
     private SectionsDraft() {}
 
@@ -62,7 +67,7 @@ final class SectionsDraft {
             ContractDraft own = TableDraft.ofOneTable(
                     samples,
                     dataset,
-                    title.isEmpty() ? nameOfForm(files.get(0)) : title,
+                    title.isEmpty() ? nameOfForm(files) : title,
                     new OfSection(questions, merged.freeNames()));
             merged.add(lead.get(at), own);
             drafted.add(samples);
@@ -72,21 +77,31 @@ final class SectionsDraft {
                 yaml, DraftYaml.read(yaml), List.of(), List.of(), List.of(), Map.of(), any -> List.of());
     }
 
+    /** The words that the names of all files have: «П-1» of «П-1_3_07» and «П-1_4_08». Without any, those of the first file. */
+    static String nameOfForm(List<FileSample> files) {
+        List<String> first = wordsOfName(files.get(0));
+        List<String> shared = new ArrayList<>(first);
+        files.forEach(file -> shared.retainAll(wordsOfName(file)));
+        return Stream.of(shared, first)
+                .map(words -> String.join(" ", words))
+                .filter(name -> FORM_NAME.matcher(name).find())
+                .findFirst()
+                .orElse(FileKind.stem(files.get(0).name()));
+    }
+
     /** The name of a form's file without the sender and the period that it has in its title. */
-    static String nameOfForm(FileSample file) {
-        String stem = FileKind.stem(file.name());
+    private static List<String> wordsOfName(FileSample file) {
         Set<String> sender = file.found().form().stream()
                 .flatMap(head -> TitleRoles.senders(head.title()).stream()
                         .limit(1)
                         .flatMap(guess -> head.title().find(guess.place(), false).stream()))
                 .flatMap(name -> Stream.of(Vocabulary.wordsOf(name).split(" ", -1)))
                 .collect(Collectors.toSet());
-        String name = Stream.of(stem.split("[ _]+", -1))
+        return Stream.of(FileKind.stem(file.name()).split("[ _]+", -1))
                 .filter(word -> !sender.contains(Vocabulary.wordsOf(word))
                         && Vocabulary.month(word) == 0
-                        && !word.matches("[\\d.-]{4,}"))
-                .collect(Collectors.joining(" "));
-        return name.matches("(?s).*\\p{L}{2}.*") ? name : stem;
+                        && (!word.matches("[\\d.-]{4,}") || word.matches(FORM_CODE)))
+                .toList();
     }
 
     /** The section of another file with most of the same headers; of several, the one at the same place. */

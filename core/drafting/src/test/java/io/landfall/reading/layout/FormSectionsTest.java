@@ -111,6 +111,22 @@ class FormSectionsTest {
         return reading.rows();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Т-4_1_05, Т-4_2_06, Т-4",
+        "0503999_1_05, 0503999_2_06, 0503999",
+        "Гараж Волга май испр, Гараж Волга июнь, Гараж",
+        "Гараж май, Отчёт июнь, Гараж"
+    })
+    void aFormIsNamedByWhatItsFilesHaveInCommon(String first, String second, String title) throws IOException {
+        WrittenBook june = fuel(staff(title(new WrittenBook().sheet("Форма"), "июнь"), STAFF), FUEL);
+
+        ContractDraft draft = Reading.draft(
+                Reading.file(first + ".xlsx", stacked().xlsx()), Reading.file(second + ".xlsx", june.xlsx()));
+
+        assertThat(draft.contract().title()).isEqualTo(title);
+    }
+
     @Test
     void eachSectionHasItsOwnColumns() throws IOException {
         DatasetContract contract = draft(stacked());
