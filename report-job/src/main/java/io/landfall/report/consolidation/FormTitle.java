@@ -100,6 +100,10 @@ final class FormTitle {
             }
             title.put(at, namesSection(text) || isPrintedWithNumbers(at, text) ? text : kept);
         });
+        // The report's period may be a quarter, and fills one cell instead of the blanks for month and year.
+        title.entrySet()
+                .removeIf(cell -> PeriodText.isCaption(cell.getValue())
+                        && PeriodText.isIn(Sheets.row(masked, cell.getKey().getRow() - 1)));
         title.values().removeIf(String::isBlank);
         return title;
     }

@@ -36,6 +36,10 @@ final class PeriodText {
     private static final Pattern PREVIOUS = Pattern.compile("(?iu)"
             + word("(?:предыдущ|прошл)\\p{L}+\\s+(?:месяц|квартал)[ае]?|(?:previous|prior|last)\\s+(?:month|quarter)"));
 
+    private static final Pattern CAPTION =
+            Pattern.compile("(?iu)\\h*\\((?:(?:отч[её]тный|наименование|название|номер|reporting)\\h)?"
+                    + "(?:(?:месяца?|квартала?|год|month|quarter|year)(?:,?\\h| и | and )?){1,3}\\)\\h*");
+
     private PeriodText() {}
 
     /** A pattern for any of some whole words. */
@@ -77,6 +81,11 @@ final class PeriodText {
     /** Printed forms have cells of their own for day, month and year. */
     static boolean isPartOfDate(String text) {
         return ONLY_DATE.matcher(text).matches();
+    }
+
+    /** Whether a text only says what to write into the blank above it, as "(month)" does. */
+    static boolean isCaption(String text) {
+        return CAPTION.matcher(text).matches();
     }
 
     /** The previous months of a quarter's three forms are not the previous quarter, so such a header must not say "period". */

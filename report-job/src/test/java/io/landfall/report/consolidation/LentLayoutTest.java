@@ -148,6 +148,25 @@ class LentLayoutTest {
                 .contains(printed);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "(месяц); false",
+                "(отчётный месяц); false",
+                "(месяц, год); false",
+                "(month); false",
+                "(нарастающим итогом); true"
+            })
+    void dropsTheCaptionOfABlankForThePeriod(String caption, boolean stays) throws IOException {
+        String form = FORM.replace("Depot:|North|777\nContact: Ann Lee|Phone: 777", caption + "\nDepot:|North");
+        SentForm other = sent(true, "South", form.replace("North", "South"));
+
+        assertThat(TestSheets.lines(report(sent(true, "North", form), Optional.of(other)), 0))
+                .filteredOn(caption::equals)
+                .hasSize(stays ? 1 : 0);
+    }
+
     @Test
     void keepsTheHeadersOfCodesAboveTheirNumbers() throws IOException {
         String headers = "Place: town - 1|Repairs - 1|Hired - 2";
