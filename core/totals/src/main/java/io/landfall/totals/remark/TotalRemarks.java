@@ -257,13 +257,17 @@ public record TotalRemarks(
                 .toList());
     }
 
+    /** Semicolons separate names that have commas of their own, such as "Beds, 10". */
     static Optional<Message> some(List<Message> all) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
         List<Message> shown = new ArrayList<>(all.subList(0, Math.min(MAX_NAMES, all.size())));
+        boolean hasCommas = shown.stream().anyMatch(name -> name.english().contains(", "));
         if (all.size() > MAX_NAMES) {
             shown.add(Message.of("totals.more").with("count", all.size() - MAX_NAMES));
         }
-        return all.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Message.of("common.list").with("items", shown));
+        return Optional.of(
+                hasCommas ? Message.all(shown) : Message.of("common.list").with("items", shown));
     }
 }
