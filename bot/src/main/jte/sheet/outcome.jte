@@ -43,7 +43,10 @@
     <input id="changes" type="hidden" name="changes" value="${Json.text(view.edits())}">
     @if(source.contract().isPresent())<input type="hidden" name="contractSha256" value="${source.contract().get()}">@endif
     @if(!view.edits().isEmpty())
-      @for(var change : sheet.changes())<p class="hint change"><bdi>${texts.said(change)}</bdi></p>@endfor
+      @if(!sheet.changes().isEmpty())
+        <p class="hint">${texts.get("sheet.changes")}</p>
+        <ul class="hint">@for(var change : sheet.changes())<li class="change"><bdi>${texts.said(change)}</bdi></li>@endfor</ul>
+      @endif
       <p class="hint">${texts.get("sheet.saves." + source.target())}</p>
       @if(source.inboxPath().isEmpty())<label><input type="checkbox" name="olderContracts" value="true"> ${texts.get("sheet.stored-too")}</label>@endif
     @endif

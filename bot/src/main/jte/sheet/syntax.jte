@@ -4,7 +4,7 @@
 @param ShownSheet sheet
 !{var window = sheet.view().window();}
 @if(sheet.hasFurtherSections())
-  <p id="sections" class="line"><button data-point="SECTIONS">${texts.get("sheet.point.SECTIONS")}</button></p>
+  <p id="sections" class="line"><button class="main" data-point="SECTIONS">${texts.get("sheet.point.SECTIONS")}</button></p>
 @endif
 @if(sheet.view().sheets().size() > 1)
   <div id="tabs" class="line" role="group" aria-label="${texts.get("sheet.sheets")}">

@@ -151,6 +151,9 @@ class SheetInTheBrowserTest {
 
             browser.click(IDLE + "#sections button", "Add the sections");
             browser.await("#sheet[aria-busy=false]:not(:has(#sections))");
+            assertThat(browser.driver().getPageSource())
+                    .containsOnlyOnce("Saving changes these settings")
+                    .contains("<li class=\"change\">");
             PageFit.check(browser);
             browser.click("#save", "");
             browser.await("#drop");

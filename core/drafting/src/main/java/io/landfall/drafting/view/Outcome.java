@@ -87,6 +87,9 @@ final class Outcome {
             sample.add(kept);
             add(kept, contract.columns());
         });
+        if (contract.overview().summaries().form().isPresent()) {
+            sums.clear(); // a form has its totals among its lines, and one line is never added to another
+        }
         List<SheetView.ResultColumn> columns = new ArrayList<>();
         for (Column column : contract.columns()) {
             BigDecimal sum = sums.get(columns.size());

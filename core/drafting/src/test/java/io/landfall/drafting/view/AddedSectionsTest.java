@@ -91,6 +91,16 @@ class AddedSectionsTest {
                 .containsExactly(Set.of("Drivers, 02", "Fitters, 03"), Set.of("Sick, 11", "Unpaid, 12"));
     }
 
+    @Test
+    void theSheetOfAFormHasNoSumsOverItsLines() throws IOException {
+        byte[] may = withFuel(staff()).xlsx();
+        String yaml = Reading.draft(Reading.file("east.xlsx", may)).yaml();
+
+        assertThat(Marked.dataset(yaml, may).view().result().orElseThrow().columns())
+                .isNotEmpty()
+                .allMatch(column -> column.sum().isEmpty());
+    }
+
     private static WrittenBook withFuel(WrittenBook book) {
         return book.sheet("2")
                 .row("Section 2. Fuel")
