@@ -26,6 +26,7 @@ final class Twice {
     private static final int MAX_LEADS = 3;
     private static final int SIGNED_WINDOW = 400;
     private static final int MAX_TURNOVER = 8;
+    private static final int FEW_NEIGHBOURS = 4;
     private static final int MIN_ROUNDED = 100;
     private static final int LAST_ROWS = 5;
     private static final int MAX_SHARED_LABEL = 10;
@@ -123,7 +124,7 @@ final class Twice {
         return parts >= LAST_ROWS && Math.abs(sum - figures[0][row]) < 1e-9 * Math.abs(figures[0][row]);
     }
 
-    /** The rows that are near the sum of some neighbours. It runs for every row, and mostly stops after two of them. */
+    /** The rows that are near the sum of some neighbours. */
     private int[] candidates(int lead, int step, boolean isLong) {
         double[] column = figures[lead];
         int size = rows.size();
@@ -134,6 +135,9 @@ final class Twice {
             double figure = column[row];
             // A whole number may be a rounded sum.
             double near = isLong ? 0.006 : (Math.abs(figure) >= MIN_ROUNDED && figure == Math.rint(figure)) ? 2 : 0.06;
+            if (!isSigned && isPassedSoon(column, size, row, step, near)) {
+                continue;
+            }
             double most = Math.abs(figure) + near;
             double sum = 0;
             double turnover = 0;
@@ -160,6 +164,25 @@ final class Twice {
         return (isSigned && size > SIGNED_WINDOW ? found.add(step < 0 ? size - 1 : 0) : found)
                 .build()
                 .toArray();
+    }
+
+    /**
+     * Whether the sum of the next few neighbours passes a figure without meeting it, as for most rows. Their number is fixed,
+     * since a loop that ends at the first larger sum is mispredicted in each row.
+     */
+    private static boolean isPassedSoon(double[] column, int size, int row, int step, double near) {
+        int last = row + FEW_NEIGHBOURS * step;
+        if (last < 0 || last >= size) {
+            return false;
+        }
+        double sum = 0;
+        for (int distance = 1; distance <= FEW_NEIGHBOURS; distance++) {
+            sum += column[row + distance * step];
+            if (Math.abs(sum - column[row]) <= near) {
+                return false;
+            }
+        }
+        return Math.abs(sum) > Math.abs(column[row]) + near; // false if a figure is missing
     }
 
     private void judge(int row, int lead, int step, Map<Integer, Match> plain, Set<Long> found) {

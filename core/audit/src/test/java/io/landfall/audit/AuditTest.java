@@ -54,6 +54,18 @@ class AuditTest {
         assertThat(faults(GOODS + line)).containsExactly("LOST_ROWS [7]");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2|1387.38", "3|1475.79", "4|1679.56", "5|1740.62"})
+    void findsAStoredSumOfFewRowsInTheMiddle(String partsAndSum) throws IOException {
+        int parts = Integer.parseInt(partsAndSum.split("\\|", -1)[0]);
+        String others = "oak|3|9173.31\nash|8|7411.97\nelm|2|8265.43\nyew|6|6059.29\n";
+        List<String> goods = GOODS.lines().toList();
+        String table = goods.get(0) + "\n" + others + String.join("\n", goods.subList(1, 1 + parts)) + "\nTotal||"
+                + partsAndSum.substring(2) + "\n" + others.replace('3', '4').replace('9', '8');
+
+        assertThat(faults(table)).containsExactly("TWICE [" + (6 + parts) + "]");
+    }
+
     @Test
     void aWordAndTheSumOfOneRowProveNothing() throws IOException {
         assertThat(faults("""
