@@ -41,14 +41,26 @@ final class PatternTable {
 
     Result match(byte[] bytes, int start, int length) {
         int state = 0;
-        for (int at = start; at < start + length; at++) {
+        int end = start + length;
+        int at = start;
+        while (at < end) {
             int next = steps[state + (bytes[at] & 0xFF)];
             state = next == 0 ? learn(state, bytes[at]) : next;
             if (state == UNKNOWN) {
                 return Result.UNDECIDED;
             }
+            at = endOfRun(state, bytes, at + 1, end);
         }
         return matching.get(state / BYTES) ? Result.MATCHES : Result.DIFFERS;
+    }
+
+    /** Skips the bytes that keep a state, as those of {@code [a-z]+} do. These look-ups need not wait for each other. */
+    private int endOfRun(int state, byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to && steps[state + (bytes[at] & 0xFF)] == state) {
+            at++;
+        }
+        return at;
     }
 
     private int learn(int offset, byte sign) {
