@@ -4,8 +4,11 @@ import io.landfall.contract.message.Message;
 import io.landfall.format.csv.CsvParser;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.text.EightBytes;
+import io.landfall.format.text.Utf8Block;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Reads the delimited records of one range block by block, and gives a batch of whole records a block. */
@@ -22,12 +25,14 @@ final class DelimitedReader implements BatchReader {
     private final InputStream in;
     private final int columns;
     private final int blockBytes;
+    private final boolean isUtf8;
     private long unread;
     private long nextRow;
     private Block block = new Block(0);
     private int offset;
     private int end;
     private boolean ascii = true;
+    private int utf8End;
 
     /**
      * Reads a range.
@@ -46,6 +51,7 @@ final class DelimitedReader implements BatchReader {
         this.nextRow = context.range().firstRow();
         this.unread = context.range().end() - context.range().start();
         this.in = in;
+        this.isUtf8 = Charset.forName(context.dialect().charset()).equals(StandardCharsets.UTF_8);
         this.irregular = IrregularRows.of(context);
     }
 
@@ -57,6 +63,7 @@ final class DelimitedReader implements BatchReader {
             if (ascii) {
                 batch.markAscii();
             }
+            batch.markUtf8(utf8End);
             offset = parser.parse(batch, offset, end, unread == 0);
             boolean wasFull = batch.isFull();
             irregular.ifPresent(rows -> rows.adjust(batch));
@@ -109,6 +116,7 @@ final class DelimitedReader implements BatchReader {
         offset = 0;
         end = left + wanted;
         ascii = EightBytes.areAscii(block.bytes(), 0, end);
+        utf8End = isUtf8 && !ascii ? Utf8Block.checkedUntil(block.bytes(), end) : 0;
     }
 
     @Override

@@ -55,6 +55,7 @@ public final class SliceBatch implements FieldSink {
     private int rows;
     private boolean last;
     private boolean ascii;
+    private int utf8End;
 
     /** What is wrong with a record. */
     private record Malformed(String rule, Message reason) {}
@@ -87,6 +88,7 @@ public final class SliceBatch implements FieldSink {
         rows = 0;
         last = false;
         ascii = false;
+        utf8End = 0;
         malformed.clear();
         corrections = Corrections.NONE;
         beneathCarried = Map.of();
@@ -321,6 +323,11 @@ public final class SliceBatch implements FieldSink {
         last = true;
     }
 
+    /** The charset is UTF-8, and the data are well-formed up to this offset. */
+    void markUtf8(int end) {
+        utf8End = end;
+    }
+
     void markAscii() {
         ascii = true;
     }
@@ -367,6 +374,11 @@ public final class SliceBatch implements FieldSink {
     /** Whether all bytes that slices point into are known to be ASCII. */
     public boolean isAscii() {
         return ascii;
+    }
+
+    /** Fields that end up to this offset are known to be UTF-8 as they are, since only ASCII characters separate them. */
+    public int endOfUtf8() {
+        return ascii ? data.length : utf8End;
     }
 
     /** A column's fields by row, for loops; {@link #start(long)} and its like read them. Read-only. */

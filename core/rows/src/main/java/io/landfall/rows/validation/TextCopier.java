@@ -49,8 +49,12 @@ final class TextCopier {
         return isUtf8 ? Utf8Bytes.areValid(data, from, to) : EightBytes.areAscii(data, from, to);
     }
 
-    /** Returns false, and gives the row no text, if a decoder must judge the field. */
-    boolean copy(byte[] data, long slice, ColumnVector.Texts vector, int row) {
+    /**
+     * Returns false, and gives the row no text, if a decoder must judge the field.
+     *
+     * @param endOfUtf8 see {@link SliceBatch#endOfUtf8}
+     */
+    boolean copy(byte[] data, long slice, int endOfUtf8, ColumnVector.Texts vector, int row) {
         int from = SliceBatch.start(slice);
         int length = SliceBatch.length(slice);
         boolean isEscaped = SliceBatch.isEscaped(slice);
@@ -60,7 +64,7 @@ final class TextCopier {
         int end = -1;
         if (table.length > 0) {
             end = convert(data, from, from + length, isEscaped, target, vector.free());
-        } else if (needsNoCopy(data, from, from + length)) {
+        } else if (from + length <= endOfUtf8 || needsNoCopy(data, from, from + length)) {
             end = unquote(data, from, from + length, isEscaped, target, vector.free());
         }
         if (end >= 0) {

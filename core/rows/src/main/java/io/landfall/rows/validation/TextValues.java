@@ -52,7 +52,7 @@ final class TextValues extends ColumnValidator {
     /** The first row that has a violation, or whose text must be changed or checked further. */
     private int unchangedUntil(SliceBatch batch, long[] slices, int from, RowViolations broken) {
         byte[] data = batch.data();
-        boolean ascii = batch.isAscii();
+        int checked = batch.endOfUtf8();
         int rows = batch.rows();
         for (int row = from; row < rows; row++) {
             long slice = slices[row];
@@ -61,7 +61,7 @@ final class TextValues extends ColumnValidator {
             boolean usual = !broken.contains(row)
                     && !SliceBatch.isEscaped(slice)
                     && keepsRules(data, start, length)
-                    && (ascii || copier.needsNoCopy(data, start, start + length));
+                    && (start + length <= checked || copier.needsNoCopy(data, start, start + length));
             if (!usual) {
                 return row;
             }
@@ -79,6 +79,7 @@ final class TextValues extends ColumnValidator {
     /** Copies texts into the vector. Returns the first row that must be checked further. */
     private int copyUntil(SliceBatch batch, long[] slices, int from, ColumnVector.Texts target, RowViolations broken) {
         byte[] data = batch.data();
+        int checked = batch.endOfUtf8();
         int rows = batch.rows();
         for (int row = from; row < rows; row++) {
             if (!broken.contains(row)) {
@@ -86,7 +87,9 @@ final class TextValues extends ColumnValidator {
                 boolean usual = SliceBatch.isEscaped(slice)
                         ? takesEscaped
                         : keepsRules(data, SliceBatch.start(slice), SliceBatch.length(slice));
-                if (!usual || !copier.copy(data, slice, target, row) || (isSpelled && mayBeWrapped(target, row))) {
+                if (!usual
+                        || !copier.copy(data, slice, checked, target, row)
+                        || (isSpelled && mayBeWrapped(target, row))) {
                     return row;
                 }
             }
