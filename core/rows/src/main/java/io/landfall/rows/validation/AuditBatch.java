@@ -33,7 +33,33 @@ public final class AuditBatch {
 
     private static final int MAX_SHORT_LIST = 20_000;
 
-    private AuditBatch() {}
+    private final RangeContext context;
+    private final CellCheck cells;
+    private final List<Integer> amounts;
+    private final List<String> titles;
+
+    /** Empty if landing has audited all rows. */
+    private final Optional<AuditedTable.Columns> audited;
+
+    /** For the batches of one range. */
+    AuditBatch(RangeContext context, CellCheck cells) {
+        Optional<TableLayout> layout = context.file().layout();
+        this.context = context;
+        this.cells = cells;
+        this.amounts = AuditedColumns.amounts(context.contract(), layout);
+        this.titles = AuditedColumns.titles(context.contract(), layout);
+        boolean isDone = layout.flatMap(TableLayout::statement).isPresent()
+                && context.table().filter(Table::sampled).isEmpty()
+                && !isLongList(layout.orElseThrow(), context.contract(), context.rowsOfFile());
+        this.audited = isDone
+                ? Optional.empty()
+                : Optional.of(AuditedColumns.of(
+                        context.contract(),
+                        context.table(),
+                        amounts,
+                        context.columnOfField(),
+                        context.isDelimited() ? context.dialect().delimiter() : 0));
+    }
 
     /** Strict contracts, APIs and topics are not audited. */
     public static boolean applies(RangeContext context) {
@@ -53,16 +79,13 @@ public final class AuditBatch {
                 && contract.reading().marks().isEmpty();
     }
 
-    static AuditedRows of(SliceBatch batch, TypedBatch typed, CellCheck cells) {
-        RangeContext context = batch.context();
-        Optional<TableLayout> layout = context.file().layout();
-        List<Integer> amounts = AuditedColumns.amounts(context.contract(), layout);
+    AuditedRows of(SliceBatch batch, TypedBatch typed) {
         BitSet rejected = new BitSet();
         typed.rejected().forEach(each -> rejected.set((int) (each.row() - batch.firstRow())));
         BitSet dropped = batch.corrections().dropped(batch.firstRow(), batch.rows());
         dropped.andNot(rejected);
         Statement statement = new Statement(
-                AuditedColumns.titles(context.contract(), layout),
+                titles,
                 List.of(
                         new Item(Kind.COUNTED, typed.selected(), sums(typed, amounts)),
                         new Item(
@@ -80,17 +103,10 @@ public final class AuditBatch {
                                                 .add(BatchSums.corrected(batch, column)
                                                         .withPoint()))
                                         .toList())));
-        if (layout.flatMap(TableLayout::statement).isPresent()
-                && context.table().filter(Table::sampled).isEmpty()
-                && !isLongList(layout.orElseThrow(), context.contract(), context.rowsOfFile())) {
+        if (audited.isEmpty()) {
             return new AuditedRows(RowTally.NONE, statement, List.of());
         }
-        AuditedTable.Columns columns = AuditedColumns.of(
-                context.contract(),
-                context.table(),
-                amounts,
-                context.columnOfField(),
-                context.isDelimited() ? context.dialect().delimiter() : 0);
+        AuditedTable.Columns columns = audited.get();
         BatchRows rows = new BatchRows(batch, typed);
         int perLine =
                 context.table().map(table -> table.fields().rowsPerRecord()).orElse(1);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates each batch against the contract of its file, in the file's spelling. */
 public final class Validation {
     private @Nullable Compiled compiled;
+    private @Nullable OfRange range;
     private @Nullable SeenKeys earlier;
     private boolean audits = true;
 
@@ -49,6 +50,24 @@ public final class Validation {
 
     private record Compiled(RulesKey key, RowValidator validator, UniqueKeys keys, Optional<RowScreen> screen) {}
 
+    /** What all batches of a range share. */
+    private record OfRange(RangeContext context, Compiled rules, Optional<AuditBatch> audit) {}
+
+    @SuppressWarnings("ReferenceEquality") // the batches of a range have one context, and comparing its content is slow
+    private OfRange ofRange(RangeContext context) {
+        if (range == null || range.context() != context) {
+            Compiled rules = rules(context);
+            range = new OfRange(
+                    context,
+                    rules,
+                    audits && AuditBatch.applies(context)
+                            ? Optional.of(
+                                    new AuditBatch(context, rules.validator().cells()))
+                            : Optional.empty());
+        }
+        return range;
+    }
+
     private Compiled rules(RangeContext context) {
         Optional<Table> table = context.table();
         RulesKey key = new RulesKey(
@@ -65,7 +84,8 @@ public final class Validation {
 
     /** The result is valid until the next call. */
     public TypedBatch validate(SliceBatch batch) {
-        Compiled current = rules(batch.context());
+        OfRange shared = ofRange(batch.context());
+        Compiled current = shared.rules();
         Map<Integer, Long> replaced = ReplaceCells.in(
                 batch, current.key().dialect(), current.validator().cells());
         TypedBatch typed = current.validator().validate(batch);
@@ -79,16 +99,13 @@ public final class Validation {
         current.screen()
                 .ifPresent(screen ->
                         typed.found(new Findings(BatchSums.of(batch, typed), screen.contradiction(batch, typed))));
-        if (audits && AuditBatch.applies(batch.context())) {
-            typed.found(Findings.NONE.with(
-                    AuditBatch.of(batch, typed, current.validator().cells())));
-        }
+        shared.audit().ifPresent(audit -> typed.found(Findings.NONE.with(audit.of(batch, typed))));
         return typed;
     }
 
     /** The rules for single cells of a range. */
     public CellCheck cells(RangeContext context) {
-        return rules(context).validator().cells();
+        return ofRange(context).rules().validator().cells();
     }
 
     /** The tables of a zip may differ in spelling, and still share their keys. */
