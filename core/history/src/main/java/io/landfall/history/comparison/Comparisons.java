@@ -85,6 +85,11 @@ final class Comparisons {
                 .toList();
     }
 
+    /** The equal rows of two versions, if they were compared lately. */
+    Optional<Shared> knownEqual(Version version, Version other) {
+        return known.get(new Subject(version, other, By.VALUES)).filter(any -> wereRead(version, other));
+    }
+
     private static Shared noPairs(Version other) {
         return new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false);
     }
@@ -112,7 +117,7 @@ final class Comparisons {
 
     /** Leaves out the others that differ in a few columns, so that their further columns need not be read. */
     private List<Version> probe(Version version, List<Version> others, By by) throws IOException {
-        if (others.isEmpty() || by == By.KEY) {
+        if (by == By.KEY || others.stream().allMatch(other -> isExpectedToRepeat(version, other))) {
             return others;
         }
         List<String> columns = probed(by).size() < 2 ? identifying(version) : probed(by);
@@ -139,6 +144,14 @@ final class Comparisons {
             }
         }
         return left;
+    }
+
+    /** The exports of a series repeat the rows of the time that they share, so a probe would only add a pass. */
+    private boolean isExpectedToRepeat(Version version, Version other) {
+        return shape.rules().displacesByTime()
+                && shape.pairsShareTime(By.VALUES)
+                && version.sender().equals(other.sender())
+                && version.spans(other, Span::overlaps).orElse(false);
     }
 
     /** Rows with other labels also have other values, so one probe serves both searches if most columns are labels. */
@@ -332,17 +345,7 @@ final class Comparisons {
                 .isPresent()) {
             return RowSet.NONE;
         }
-        Positions rows = new Positions();
-        blocks.each(version.stored(), block -> {
-            long[] times = shape.times(block);
-            long[] numbers = block.rowNumbers();
-            for (int i = 0; i < times.length; i++) {
-                if (times[i] >= span.first() && times[i] <= span.last()) {
-                    rows.add(Math.toIntExact(numbers[i]));
-                }
-            }
-        });
-        return rows.rows();
+        return blocks.within(version.stored(), span);
     }
 
     RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {

@@ -33,8 +33,8 @@ final class Positions {
     }
 
     RowSet rows() {
-        RowSet.Builder rows = new RowSet.Builder();
-        (bits.isEmpty() ? Arrays.stream(listed, 0, count).sorted() : bits().stream()).forEach(rows::add);
-        return rows.build();
+        return bits.isEmpty()
+                ? RowSet.of(Arrays.stream(listed, 0, count).asLongStream().toArray())
+                : RowSet.of(bits());
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.history.comparison;
 
+import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
@@ -46,12 +47,14 @@ final class RowEffects {
 
     private final RowShape shape;
     private final StoredBlocks blocks;
+    private final Comparisons comparisons;
     private final HashJoin join;
     private final Recent<List<List<Subject>>, Effect> known;
 
     private record Subject(FileRef file, Group group, RowSet rows) {}
 
-    RowEffects(RowShape shape, StoredBlocks blocks, long memory) {
+    RowEffects(RowShape shape, StoredBlocks blocks, Comparisons comparisons, long memory) {
+        this.comparisons = comparisons;
         this.shape = shape;
         this.blocks = blocks;
         this.join = new HashJoin(memory);
@@ -129,10 +132,7 @@ final class RowEffects {
     }
 
     private void pair(Slices slices, Rows old, Rows now) throws IOException {
-        Function<Block, RowHashes> values = block -> shape.addValues(block, new RowHashes(block.size()), true);
-        Paired equal = join.pair(old.side(values, now.window()), now.side(values, old.window()), true);
-        old.open.andNot(equal.mine().bits());
-        now.open.andNot(equal.theirs().bits());
+        closeEqual(old, now);
         slices.count(old.group, old.months(), false);
         slices.count(now.group, now.months(), true);
         if (old.open.isEmpty() || now.open.isEmpty()) {
@@ -154,6 +154,33 @@ final class RowEffects {
         if (!hasKey && now.group.day().isEmpty() && !old.open.isEmpty() && !now.open.isEmpty()) {
             pairAlike(slices, old, now);
         }
+    }
+
+    /** Closes the rows that have an equal on the other side. Mostly the comparison of the two versions has found them. */
+    private void closeEqual(Rows old, Rows now) throws IOException {
+        Optional<Shared> compared = comparedEqual(old.selections, now.selections);
+        if (compared.isPresent()) {
+            old.close(compared.get().theirs());
+            now.close(compared.get().mine());
+            return;
+        }
+        Function<Block, RowHashes> values = block -> shape.addValues(block, new RowHashes(block.size()), true);
+        Paired equal = join.pair(old.side(values, now.window()), now.side(values, old.window()), true);
+        old.open.andNot(equal.mine().bits());
+        now.open.andNot(equal.theirs().bits());
+    }
+
+    /** The equal rows of two whole versions are those of their selections too, if the selections have them all. */
+    private Optional<Shared> comparedEqual(List<Selection> ending, List<Selection> beginning) {
+        if (ending.size() != 1 || beginning.size() != 1 || !shape.pairsShareTime(By.VALUES) || shape.hasDerived()) {
+            return Optional.empty();
+        }
+        Selection old = ending.get(0);
+        Selection now = beginning.get(0);
+        return comparisons
+                .knownEqual(now.version(), old.version())
+                .filter(shared -> shared.theirs().minus(old.rows()).isEmpty()
+                        && shared.mine().minus(now.rows()).isEmpty());
     }
 
     private void pairAlike(Slices slices, Rows old, Rows now) throws IOException {
@@ -223,6 +250,17 @@ final class RowEffects {
             MonthSums sums = new MonthSums(shape, shape.sums());
             blocks.each(version.stored(), selection.rows(), sums::add);
             return sums.result();
+        }
+
+        /** Closes some rows of its only version, by their numbers. */
+        void close(RowSet rows) throws IOException {
+            AtomicInteger seen = new AtomicInteger();
+            blocks.each(selections.get(0).version().stored(), selections.get(0).rows(), block -> {
+                int first = seen.getAndAdd(block.size());
+                for (int row : rows.indexesIn(block.rowNumbers())) {
+                    open.clear(first + row);
+                }
+            });
         }
 
         /** The times of the rows that may be equal to these. */

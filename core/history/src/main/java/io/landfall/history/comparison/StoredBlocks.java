@@ -1,5 +1,7 @@
 package io.landfall.history.comparison;
 
+import io.landfall.rows.stored.Bounds;
+import java.util.BitSet;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -63,6 +65,8 @@ final class StoredBlocks {
     private final SelectedRows selected;
     private final Recent<String, Edges> edges;
     private final Recent<String, Map<String, TextBounds>> textBounds;
+    private final Recent<String, List<TimeRuns>> times;
+    private final long maxTimedRows;
     /** The keys of the damage that is a missing block, and the parts that have one. Each attempt to read such a part takes seconds. */
     private final Set<String> lost = new HashSet<>();
 
@@ -84,6 +88,8 @@ final class StoredBlocks {
         this.units = new Recent<>(memory / 4);
         this.edges = new Recent<>(memory / 16);
         this.textBounds = new Recent<>(memory / 16);
+        this.times = new Recent<>(memory / 4);
+        this.maxTimedRows = memory / 8 / TimeRuns.MAX_BYTES_PER_ROW;
         this.decoded = new Recent<>(memory);
         this.selected = new SelectedRows(memory / 2);
     }
@@ -167,12 +173,14 @@ final class StoredBlocks {
         decoded.clear();
         edges.clear();
         textBounds.clear();
+        times.clear();
         selected.clear();
     }
 
     /** Damaged parts may have been restored. */
     void retry() {
         damage.clear();
+        times.clear();
         selected.clear();
     }
 
@@ -215,6 +223,28 @@ final class StoredBlocks {
             summaries.put(stored.file().key(), summary);
         }
         return summary;
+    }
+
+    /** The rows of a generation within a span. A change asks for several spans, so the times are kept until the next one. */
+    RowSet within(Stored stored, Bounds span) throws IOException {
+        BitSet rows = new BitSet();
+        Optional<List<TimeRuns>> known = times.get(stored.file().key());
+        if (known.isPresent() && damage(stored).isEmpty()) {
+            known.get().forEach(runs -> runs.mark(span, rows));
+            return RowSet.of(rows);
+        }
+        List<TimeRuns> kept = new ArrayList<>();
+        each(stored, block -> {
+            TimeRuns runs = new TimeRuns(shape.times(block), block.rowNumbers());
+            runs.mark(span, rows);
+            if (stored.rows() <= maxTimedRows) {
+                kept.add(runs);
+            }
+        });
+        if (!kept.isEmpty() && damage(stored).isEmpty()) {
+            times.put(stored.file().key(), kept, kept.stream().mapToLong(TimeRuns::weight).sum());
+        }
+        return RowSet.of(rows);
     }
 
     /** Orders versions so that those of a shared part follow each other. */

@@ -87,7 +87,7 @@ public final class StoredVersionRows implements VersionRows {
         this.shape = new RowShape(rules);
         this.blocks = new StoredBlocks(hdfs, shape, memory);
         this.comparisons = new Comparisons(shape, blocks, memory);
-        this.effects = new RowEffects(shape, blocks, memory);
+        this.effects = new RowEffects(shape, blocks, comparisons, memory);
         this.resemblance = new Resemblance(shape, blocks, memory);
         this.remarks = new Remarks(blocks);
         this.corrections = new StoredCorrections(hdfs, rules, memory / 4);

@@ -5,6 +5,7 @@ import static io.landfall.history.comparison.StoredDataset.DECIMAL;
 import static io.landfall.history.comparison.StoredDataset.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
@@ -96,6 +97,42 @@ class RuledOutRowsTest {
         assertThat(effect.slices().stream().mapToLong(Effect.Slice::added).sum())
                 .isEqualTo(21_000 - 12_050);
         assertThat(effect.slices()).allMatch(slice -> slice.removed() == 0 && slice.changed() == 0);
+    }
+
+    @Test
+    void anEffectIsTheSameWithAndWithoutAnEarlierComparison() throws IOException {
+        Version earlier = add(withMiddle(0, 12_050, order(11_000)));
+        Version later = add(withMiddle(6_000, 21_000, order(8_000))
+                .filter(row -> !row.equals(order(7_000)))
+                .map(row -> row.equals(order(9_000)) ? row.replace(".50", ".75") : row));
+        StoredVersionRows compared = data.warm(CONTRACT);
+        compared.compare(later, earlier, By.VALUES);
+
+        // The second selection lacks some of the rows that have pairs.
+        for (long first : new long[] {4_501, 7_502}) {
+            List<Selection> ending = List.of(new Selection(earlier, rows(first, 12_051)));
+            Effect effect = compared.effect(ending, StoredDataset.all(later));
+
+            assertThat(effect).isEqualTo(data.cold(CONTRACT).effect(ending, StoredDataset.all(later)));
+            assertThat(effect.added() - effect.removed()).isEqualTo(15_000 - (12_052 - first));
+            assertThat(effect.changed()).isPositive();
+        }
+    }
+
+    @Test
+    void eachSpanFindsItsRowsAmongStrayDates() throws IOException {
+        Version file = add(withMiddle(0, 9_000, order(150)));
+        StoredVersionRows stored = data.warm(CONTRACT);
+
+        assertThat(stored.within(file, january(2, 2))).isEqualTo(rows(101, 200).plus(RowSet.of(4_501)));
+        assertThat(stored.within(file, january(3, 31))).isEqualTo(rows(201, 3_100));
+        assertThat(stored.within(file, january(1, 2))).isEqualTo(rows(1, 200).plus(RowSet.of(4_501)));
+    }
+
+    private static Span january(int first, int last) {
+        return new Span(
+                LocalDate.of(2026, 1, first).atStartOfDay(),
+                LocalDate.of(2026, 1, last).atStartOfDay());
     }
 
     @Test

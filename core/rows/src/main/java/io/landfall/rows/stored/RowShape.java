@@ -343,6 +343,13 @@ public final class RowShape {
         return hashes;
     }
 
+    /** Whether {@link #addValues} may add more on demand. */
+    public boolean hasDerived() {
+        return contract.sql().isPresent()
+                || !contract.evaluation().computed().isEmpty()
+                || !compared.containsAll(contract.reading().fromGroup().keySet());
+    }
+
     /** A number for each key. Equal keys have equal numbers, and keys that count up have growing ones, also within a text. */
     long[] keyNumbers(Block block) {
         if (pairsShareTime(By.KEY)) {

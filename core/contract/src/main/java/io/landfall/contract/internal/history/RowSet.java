@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.history;
 
+import java.util.BitSet;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.ByteArrayOutputStream;
@@ -33,6 +34,19 @@ public final class RowSet {
         Builder set = new Builder();
         for (long row : sorted) {
             set.add(row);
+        }
+        return set.build();
+    }
+
+    /** The indexes of the bits that are set. */
+    public static RowSet of(BitSet rows) {
+        Builder set = new Builder();
+        int first = rows.nextSetBit(0);
+        while (first >= 0) {
+            int end = rows.nextClearBit(first);
+            set.bound(first);
+            set.bound(end);
+            first = rows.nextSetBit(end);
         }
         return set.build();
     }
