@@ -82,6 +82,17 @@ class BankBalancesTest {
     }
 
     @Test
+    void leavesOutTheTurnoverOfAMonthWithOnlyCredits() throws IOException {
+        assertThat(details(HEADER + """
+                2026-03-01;Algsaldo;733.19;EUR;K
+                2026-03-09;Invoice 12;1290.10;EUR;K
+                2026-03-20;Invoice 13;200.25;EUR;K
+                2026-03-31;Käive;1490.35;EUR;K
+                2026-03-31;Lõppsaldo;2223.54;EUR;K
+                """)).containsExactly("Invoice 12", "Invoice 13");
+    }
+
+    @Test
     void leavesOutTheTurnoverOfAMonthWithOnlyDebits() throws IOException {
         assertThat(details(HEADER + """
                 2026-03-01;Algsaldo;733.19;EUR;K

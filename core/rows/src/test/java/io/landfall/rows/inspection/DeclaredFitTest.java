@@ -132,6 +132,18 @@ class DeclaredFitTest {
         assertThat(fits("batch,heat\n" + names + "Total:,7\n" + names)).isFalse();
     }
 
+    @Test
+    void aLabelInQuotationMarksIsFoundAmongNamesThatEndInThem() throws IOException {
+        String names = numbered(20_000, "\"Kiln \"\"Ash %d\"\"\",%d\n");
+
+        assertThat(fits("batch,heat\n" + names + names.replace(",", ",1"))).isTrue();
+        for (String label : new String[] {"North \"\"total\"\"", "North \"\"total:\"\"", "\"\"Total\"\""}) {
+            assertThat(fits("batch,heat\n" + names + "\"" + label + "\",7\n" + names))
+                    .as(label)
+                    .isFalse();
+        }
+    }
+
     /** Rows with their number, and with a heat that is no sum of others. */
     private static String numbered(int rows, String format) {
         return IntStream.range(0, rows)
