@@ -12,6 +12,7 @@ import io.landfall.reading.layout.Reading;
 import io.landfall.reading.layout.Sales;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,46 @@ class SampledFitTest {
             })
     void aSurpriseInTheMiddleIsLeftToTheSearch(String line) throws IOException {
         assertThat(fitted(export(line, 0))).isEmpty();
+    }
+
+    /** As a recorder writes: blank lines below the header, and empty fields without a name. */
+    private static byte[] recorded(String middle) {
+        List<String> lines = new ArrayList<>(new String(export("", 0), StandardCharsets.UTF_8)
+                .lines()
+                .skip(2)
+                .limit(1L + ROWS)
+                .map(line -> line.replaceFirst(",", ",,") + ",,")
+                .toList());
+        lines.addAll(MIDDLE, middle.lines().toList());
+        lines.addAll(1, List.of(",,,,,,", ",,,,,,"));
+        return Reading.utf8("Recorder 7\r\n" + String.join("\r\n", lines) + "\r\n");
+    }
+
+    @Test
+    void blankLinesBelowTheHeaderAndEmptyLastFieldsNeedNoSearch() throws IOException {
+        byte[] text = recorded("2025-04-30,,Depot,1,7.00,,");
+
+        Reading fast = Reading.of(Sales.ASK, text, RANGE_BYTES, fitted(text).orElseThrow());
+        Reading slow = Reading.of(Sales.ASK, text, RANGE_BYTES, searched(text));
+
+        assertThat(fast.rows()).hasSize(ROWS + 1).isEqualTo(slow.rows());
+        assertThat(fast.notes()).containsExactlyInAnyOrderElementsOf(slow.notes());
+        assertThat(fast.trial().checks()).isEqualTo(slow.trial().checks());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ",,,,,,",
+                "Day,,Shop,Pieces,Amount,,",
+                "2025-04-30,,Depot,1,NaN,,",
+                "2025-04-30,5,Depot,1,7.00,,",
+                "2025-04-30,,Depot,1,7.00,5,",
+                "2025-04-30,,Depot,1,7.00,,5",
+                "2025-04-30,,Depot,1,7.00"
+            })
+    void aSurpriseAmongTheLinesOfARecorderIsLeftToTheSearch(String line) throws IOException {
+        assertThat(fitted(recorded(line))).isEmpty();
     }
 
     @Test

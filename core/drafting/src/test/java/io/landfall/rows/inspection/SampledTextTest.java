@@ -83,6 +83,12 @@ class SampledTextTest {
     }
 
     @Test
+    void theEndsAloneDoNotSettleATextWithBlankLinesBelowItsHeader() throws IOException {
+        assertThat(sampled(Sales.ASK, Reading.utf8(Sales.HEADER + ",,,\n,,,\n" + HALF + HALF), Map.of()))
+                .isEmpty();
+    }
+
+    @Test
     void leavesBadInputToTheExaminationOfTheWholeFile() throws IOException {
         for (String text : List.of("x".repeat(1 << 20), Sales.HEADER + HALF + HALF + "\"never closed\n")) {
             assertThat(sampled(Sales.ASK, Reading.utf8(text), Map.of())).isEmpty();

@@ -1,6 +1,5 @@
 package io.landfall.history.comparison;
 
-import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
@@ -9,6 +8,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.history.comparison.HashJoin.Paired;
 import io.landfall.history.comparison.Slices.Group;
 import io.landfall.history.decision.VersionRows.Selection;
+import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
 import io.landfall.rows.stored.Block;
 import io.landfall.rows.stored.Bounds;

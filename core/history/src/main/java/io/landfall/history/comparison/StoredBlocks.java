@@ -1,7 +1,5 @@
 package io.landfall.history.comparison;
 
-import io.landfall.rows.stored.Bounds;
-import java.util.BitSet;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.history.Version.Stored;
@@ -13,6 +11,7 @@ import io.landfall.reading.check.FormCells;
 import io.landfall.rows.hdfs.BlockMissingException;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.stored.Block;
+import io.landfall.rows.stored.Bounds;
 import io.landfall.rows.stored.CellType;
 import io.landfall.rows.stored.DamagedPartException;
 import io.landfall.rows.stored.Edges;
@@ -27,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -242,7 +242,10 @@ final class StoredBlocks {
             }
         });
         if (!kept.isEmpty() && damage(stored).isEmpty()) {
-            times.put(stored.file().key(), kept, kept.stream().mapToLong(TimeRuns::weight).sum());
+            times.put(
+                    stored.file().key(),
+                    kept,
+                    kept.stream().mapToLong(TimeRuns::weight).sum());
         }
         return RowSet.of(rows);
     }

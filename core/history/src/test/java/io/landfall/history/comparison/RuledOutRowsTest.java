@@ -5,10 +5,10 @@ import static io.landfall.history.comparison.StoredDataset.DECIMAL;
 import static io.landfall.history.comparison.StoredDataset.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.history.decision.VersionRows.Selection;
 import io.landfall.history.decision.VersionRows.Shared;

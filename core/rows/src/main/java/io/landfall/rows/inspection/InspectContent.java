@@ -150,10 +150,9 @@ public final class InspectContent {
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             ZipContent zip = new ZipContent(contract);
             List<Container.Entry> data = zip.data(container);
-            Optional<Inspection> large = sampled(original, container, data);
-            Inspection found = large.isPresent()
-                    ? large.get()
-                    : whole(original, container, data, new Decisions(answers, asker, surroundings).under(contract));
+            Decisions decisions = new Decisions(answers, asker, surroundings).under(contract);
+            Optional<Inspection> large = sampled(original, container, data, decisions);
+            Inspection found = large.isPresent() ? large.get() : whole(original, container, data, decisions);
             return zip.around(found).needing(found.growth());
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
@@ -226,7 +225,8 @@ public final class InspectContent {
         }
     }
 
-    private Optional<Inspection> sampled(Original original, Container container, List<Container.Entry> data)
+    private Optional<Inspection> sampled(
+            Original original, Container container, List<Container.Entry> data, Decisions decisions)
             throws IOException {
         boolean isPlain = container.kind() == Container.Kind.PLAIN;
         if (data.size() > 1
@@ -235,11 +235,18 @@ public final class InspectContent {
                 || formatOf(container, data) != FileFormat.CSV) {
             return Optional.empty();
         }
+        SampledText text = new SampledText(
+                contract, isPlain ? rangeBytes : Long.MAX_VALUE, isPlain ? original.length() : 0, answers);
+        Optional<Inspection> found;
         try (InputStream in = container.open(data.get(0).number())) {
-            return new SampledText(
-                            contract, isPlain ? rangeBytes : Long.MAX_VALUE, isPlain ? original.length() : 0, answers)
-                    .read(in, data.get(0), isPlain, ScanInPassing.LARGE_BYTES);
+            found = text.read(in, data.get(0), isPlain, ScanInPassing.LARGE_BYTES);
         }
+        if (found.isEmpty() || !text.needsProof()) {
+            return found;
+        }
+        return answers.isEmpty()
+                ? new SampledFit(contract, rangeBytes, postponed).prove(original, container, found.get(), decisions)
+                : Optional.empty();
     }
 
     /**

@@ -47,11 +47,7 @@ final class SampledFit {
         boolean isPlain = container.kind() == Container.Kind.PLAIN;
         if (original.length() < (isPlain ? MIN_BYTES : MIN_PACKED_BYTES)
                 || original.length() > ScanInPassing.LARGE_BYTES
-                || contract.format() != FileFormat.CSV
-                || !contract.findsLayout()
-                || !contract.reading().marks().isEmpty()
-                || contract.csv().trailer().isPresent()
-                || DeclaredFit.needsSearch(contract)) {
+                || !mayProve()) {
             return Optional.empty();
         }
         Optional<Inspection> found;
@@ -60,10 +56,24 @@ final class SampledFit {
                             contract, isPlain ? rangeBytes : Long.MAX_VALUE, isPlain ? original.length() : 0, Map.of())
                     .read(in, entry, isPlain, MIN_BYTES);
         }
-        if (found.filter(this::differsOnlyAtItsEnds).isEmpty()) {
+        return found.isPresent() ? prove(original, container, found.get(), decisions) : found;
+    }
+
+    private boolean mayProve() {
+        return contract.format() == FileFormat.CSV
+                && contract.findsLayout()
+                && contract.reading().marks().isEmpty()
+                && contract.csv().trailer().isEmpty()
+                && !DeclaredFit.needsSearch(contract);
+    }
+
+    /** The same for a text of any size whose head and tail were read. */
+    Optional<Inspection> prove(Original original, Container container, Inspection found, Decisions decisions)
+            throws IOException {
+        if (!mayProve() || !differsOnlyAtItsEnds(found)) {
             return Optional.empty();
         }
-        Inspection exact = withExactFields(found.get());
+        Inspection exact = withExactFields(found);
         Findings ofStart = new FileAudit(contract, original, container, exact, decisions).ofStart();
         if (!ofStart.faults().isEmpty()) {
             return Optional.empty();
@@ -93,12 +103,17 @@ final class SampledFit {
     private boolean differsOnlyAtItsEnds(Inspection found) {
         TableLayout layout = found.layout().orElseThrow();
         Table table = layout.tables().get(0);
+        int[] columnOfField = table.fields().columnOfField();
         return (table.lines().body() > 2 || !table.lines().skipped().isEmpty())
                 && table.syntax().equals(Syntax.of(contract.csv()))
                 && table.spellings().isEmpty()
-                && table.fields().omissible() == 0
+                && IntStream.of(columnOfField)
+                        .skip(columnOfField.length - (long) table.fields().omissible())
+                        .allMatch(column -> column < 0)
                 && table.fields().filledDown().isEmpty()
-                && IntStream.of(table.fields().columnOfField()).allMatch(column -> column >= 0)
+                && IntStream.range(0, columnOfField.length)
+                        .allMatch(field -> columnOfField[field] >= 0
+                                || found.header().get(field).isEmpty())
                 && found.growth().isEmpty()
                 && layout.answers().isEmpty()
                 && layout.checks().stream().allMatch(check -> check.state() == Check.State.HOLDS);

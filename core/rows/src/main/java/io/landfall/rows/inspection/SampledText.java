@@ -67,6 +67,7 @@ final class SampledText {
     private final Deque<Block> tail = new ArrayDeque<>();
     private Optional<Begun> begun = Optional.empty();
     private long position;
+    private boolean needsProof;
 
     private record Begun(TableFinder.Matched matched, RecordScanner scanner) {}
 
@@ -92,7 +93,15 @@ final class SampledText {
             length = in.readNBytes(block, 0, BLOCK);
             see(block, length);
         } while (length == BLOCK && begun.isPresent());
-        return position > minBytes ? finish(entry, seekable) : Optional.empty();
+        return position > minBytes ? layout(entry, seekable) : Optional.empty();
+    }
+
+    /**
+     * Whether what was {@linkplain #read read} holds only with a {@link LayoutProof}. A recorder that writes blank lines below its header
+     * may write them between its rows too.
+     */
+    boolean needsProof() {
+        return needsProof;
     }
 
     /** Takes the next {@link #BLOCK} bytes, or the last ones. */
@@ -180,6 +189,10 @@ final class SampledText {
 
     /** The result, unless the whole file must be examined. */
     Optional<Inspection> finish(Container.Entry entry, boolean seekable) throws UnreadableFileException {
+        return layout(entry, seekable).filter(any -> !needsProof);
+    }
+
+    private Optional<Inspection> layout(Container.Entry entry, boolean seekable) throws UnreadableFileException {
         return begun.isPresent() ? unlessUnreadable(() -> finish(begun.get(), entry, seekable)) : Optional.empty();
     }
 
@@ -207,10 +220,15 @@ final class SampledText {
                 },
                 text.scanner().blankLines(),
                 true);
-        boolean isInterrupted = new SkippedLines(table.lines().skipped())
-                                .count(
-                                        frame.bodyLine() + 1,
-                                        last.get(last.size() / 2).line())
+        SkippedLines skipped = new SkippedLines(table.lines().skipped());
+        long firstFilled = frame.below().stream()
+                .filter(row -> row.filled() > 0)
+                .findFirst()
+                .map(Row::line)
+                .orElse(frame.bodyLine());
+        needsProof = skipped.count(frame.bodyLine() + 1, firstFilled + 1) > 0;
+        boolean isInterrupted = skipped.count(
+                                firstFilled + 1, last.get(last.size() / 2).line())
                         > 0
                 || table.lines().leftOut().stream()
                         .anyMatch(lines -> Set.of(
