@@ -11,6 +11,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.total.Measure.Summary;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.reading.form.Flows;
 import io.landfall.reading.form.FormSummaries;
 import io.landfall.reading.layout.WrittenBook.Formula;
 import java.io.IOException;
@@ -23,12 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What forms of education and health have: ages as headers, one table for adults and one for children, and counts of people. */
 class SchoolAndClinicFormsTest {
+    private static WrittenBook title() {
+        return new WrittenBook().sheet("Форма").row("Сведения о лагере").row("за май 2025 г.");
+    }
+
     private static WrittenBook start() {
-        return new WrittenBook()
-                .sheet("Форма")
-                .row("Сведения о лагере")
-                .row("за май 2025 г.")
-                .row("Филиал:", "Волга")
+        return title().row("Филиал:", "Волга")
                 .row()
                 .row("Раздел 1. Питание")
                 .row("Показатель", "№ строки", "Порций")
@@ -44,6 +45,12 @@ class SchoolAndClinicFormsTest {
 
     private static List<FormSection> sections(DatasetContract contract) {
         return contract.get(ContractKeys.FORM_SECTIONS).all();
+    }
+
+    /** Those of the first column of figures in the second section. */
+    private static List<String> assumedSums(DatasetContract contract) {
+        TotalRules rules = TotalRules.of(contract);
+        return rules.assumedSums(rules.measure(contract.columns().get(3).name()));
     }
 
     @ParameterizedTest
@@ -115,13 +122,7 @@ class SchoolAndClinicFormsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPartOfANumberedColumnTakesItsRule(boolean hasSections) throws IOException {
-        WrittenBook book = (hasSections
-                        ? start().row("Раздел 2. Отряды")
-                        : new WrittenBook()
-                                .sheet("Форма")
-                                .row("Сведения о лагере")
-                                .row("за май 2025 г.")
-                                .row())
+        WrittenBook book = (hasSections ? start().row("Раздел 2. Отряды") : title().row())
                 .row(
                         "Показатель",
                         "Код строки",
@@ -161,9 +162,40 @@ class SchoolAndClinicFormsTest {
 
         DatasetContract contract = draft(book);
 
-        TotalRules rules = TotalRules.of(contract);
-        assertThat(rules.assumedSums(rules.measure(contract.columns().get(3).name())))
-                .containsExactly("Котельные, ед., 11", "из них газовые, 12", "Автокраны, 13");
+        assertThat(assumedSums(contract)).containsExactly("Котельные, ед., 11", "из них газовые, 12", "Автокраны, 13");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Установлено котлов              | true
+            Занято работников               | true
+            Зарегистрировано                | true
+            Подключено абонентов            | true
+            Оборудовано кабинетов           | true
+            Арендовано складов              | true
+            Не оплачено счетов              | true
+            Дома, в которых проведено тепло | true
+            Installed capacity              | true
+            Issued shares                   | true
+            Paid subscribers                | true
+            Paid-up capital                 | true
+            Invoices not yet paid           | true
+            Отработано часов                | false
+            Всего израсходовано угля        | false
+            Оплачено счетов                 | false
+            Meals issued                    | false
+            Paid to suppliers               | false
+            Paid wages                      | false
+            """)
+    void aParticipleThatMayNameAStateIsNoEvidence(String words, boolean isAssumed) throws IOException {
+        DatasetContract contract = draft(start().row("Раздел 2. Хозяйство")
+                .row("Показатель", "№ строки", "Значение")
+                .row(words, "11", 4)
+                .row("Выручка", "12", 950));
+
+        assertThat(assumedSums(contract)).isEqualTo(isAssumed ? List.of(words + ", 11") : List.of());
+        assertThat(Flows.assumedColumns(List.of("a"), List.of(words), List.of(), List.of(SUM), List.of()))
+                .isEqualTo(isAssumed ? List.of("a") : List.of());
     }
 
     @Test

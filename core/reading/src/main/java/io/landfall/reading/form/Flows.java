@@ -21,8 +21,15 @@ import java.util.stream.Stream;
  */
 public final class Flows {
 
-    /** «Отработано», «Проведено». Other endings are also those of nouns: «Автокраны». */
-    private static final Pattern DONE = Pattern.compile("(?isu)\\P{L}*\\p{L}{3,}[аеё]но(?!\\p{L}).*");
+    /** "Not paid" and «не погашено» name what remains. */
+    private static final Pattern NEGATED = Pattern.compile("(?iU)\\b(не|not( yet)?)\\s+\\p{L}+");
+
+    /** «Дома, в которых проведено отопление» counts houses. */
+    private static final Pattern CLAUSE = Pattern.compile("(?isU)\\b(котор\\p{L}+|где|that|who|where)\\b.*");
+
+    /** Before a noun, these participles name a state: "Issued shares", but "Shares issued" and "Issued to staff". */
+    private static final Pattern ATTRIBUTE = Pattern.compile(
+            "(?iU)\\b(paid|issued|hired|admitted)(?=-|\\s+(?!(in|out|to|by|for|from|during|this|amount)\\b)\\p{L})");
 
     private final List<String> names;
     private final List<Summary> summaries;
@@ -58,11 +65,22 @@ public final class Flows {
                 .toList();
     }
 
-    /** Whether the words of a line or a header say that it arises in a period. */
+    /**
+     * Whether the words of a line or a header say that it arises in a period. Only listed words count, since many participles also
+     * name a state: «Установлено котлов».
+     */
     private static boolean isNamed(String text) {
-        return DONE.matcher(text).matches()
-                || Stream.of(Meaning.FLOW, Meaning.INCOME, Meaning.EXPENSE)
-                        .anyMatch(meaning -> Vocabulary.occursIn(meaning, text));
+        String words = withoutStates(text);
+        return Stream.of(Meaning.FLOW, Meaning.INCOME, Meaning.EXPENSE)
+                .anyMatch(meaning -> Vocabulary.occursIn(meaning, words));
+    }
+
+    private static String withoutStates(String text) {
+        String rest = text;
+        for (Pattern state : List.of(NEGATED, CLAUSE, ATTRIBUTE)) {
+            rest = state.matcher(rest).replaceAll(" ");
+        }
+        return rest;
     }
 
     private static List<FormFormula> having(Over over, List<FormFormula> formulas) {
