@@ -12,8 +12,9 @@ record Result(List<Table> tables, List<Interview.Decision> decisions, Remarks re
     boolean hasFindings() {
         return remarks.hasFindings()
                 || tables.stream()
-                        .anyMatch(table ->
-                                table.rejected() > 0 || !table.statement().reconciles());
+                        .anyMatch(table -> table.rejected() > 0
+                                || !table.doubts().isEmpty()
+                                || !table.statement().reconciles());
     }
 
     boolean isComplete() {

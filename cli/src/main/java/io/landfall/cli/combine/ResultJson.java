@@ -85,6 +85,8 @@ final class ResultJson {
                         .put("unreadableRows", Math.max(0, table.rejected() - held.rows())));
         json.set("statement", table.statement().json());
         table.rejections().forEach(json.putArray("rejectedReasons")::add);
+        ArrayNode doubts = json.putArray("doubts");
+        table.doubts().forEach(doubt -> doubts.add(doubt.text().english()));
         ArrayNode candidates = json.putArray("candidates");
         table.candidates()
                 .forEach(figure -> candidates

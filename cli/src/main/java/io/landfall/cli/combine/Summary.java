@@ -130,7 +130,9 @@ final class Summary {
         if (rules.form().isEmpty() && table.figures().size() > MAX_FIGURES) {
             terminal.say(terminal.dim("  --json has " + count(table.figures().size() - MAX_FIGURES, "more total")));
         }
-        table.overPeriods().forEach(remark -> terminal.say("  " + terminal.busy(Terminal.plain(remark.english()))));
+        table.overPeriods()
+                .forEach(remark -> terminal.say(
+                        "  " + terminal.busy(Terminal.plain(remark.text().english()))));
         List<String> missing = sentences.missing(remarks);
         missing.forEach(text -> terminal.say("  " + terminal.bad(Terminal.plain(text))));
         if (rules.form().isEmpty() || !missing.isEmpty() || !table.overPeriods().isEmpty()) {

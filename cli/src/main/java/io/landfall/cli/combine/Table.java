@@ -2,11 +2,11 @@ package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.message.Message;
 import io.landfall.history.comparison.Figure;
 import io.landfall.reading.check.UnstoredRows.Held;
 import io.landfall.rows.export.JoinRejects;
 import io.landfall.rows.export.JoinedColumn;
+import io.landfall.totals.remark.Remark;
 import io.landfall.totals.statement.JoinedStatement;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +42,14 @@ record Table(
         Set<String> otherFiles,
         LeftOut leftOut,
         List<JoinRejects.Reason> reasons,
-        List<Message> overPeriods) {
+        List<Remark> overPeriods) {
+    /** The remarks on sums over periods that no one has confirmed. */
+    List<Remark> doubts() {
+        return overPeriods.stream()
+                .filter(remark -> remark.kind() == Remark.Kind.ASSUMED)
+                .toList();
+    }
+
     JoinedStatement statement() {
         return leftOut.statement();
     }

@@ -48,7 +48,8 @@ final class TotalsSheet {
         rules.zoneOfRows()
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
-        table.overPeriods().forEach(remark -> add(Line.Style.WARNING, remark.english()));
+        table.overPeriods()
+                .forEach(remark -> add(Line.Style.WARNING, remark.text().english()));
         addCandidates();
         sentences.missing(remarks).forEach(missing -> add(Line.Style.WARNING, missing));
         remarks.unproven

@@ -16,7 +16,6 @@ import io.landfall.rows.export.JoinParts;
 import io.landfall.rows.export.JoinRejects;
 import io.landfall.rows.export.JoinedColumn;
 import io.landfall.rows.export.JoinedRows;
-import io.landfall.totals.remark.Remark;
 import io.landfall.totals.remark.TotalRemarks;
 import io.landfall.totals.table.Heading;
 import io.landfall.totals.table.RowWriter;
@@ -95,13 +94,10 @@ final class WriteTable {
                 new TableStatement(job.store(), contract, counting).join(history, rows, figures, remarks, otherFiles),
                 new JoinRejects(job.store(), contract, counting).reasons(),
                 TotalRemarks.overPeriods(
-                                rules,
-                                counting.stream().map(CountingFile::version).toList(),
-                                Days.ALL,
-                                rules.measures().stream().map(Measure::column).toList())
-                        .stream()
-                        .map(Remark::text)
-                        .toList());
+                        rules,
+                        counting.stream().map(CountingFile::version).toList(),
+                        Days.ALL,
+                        rules.measures().stream().map(Measure::column).toList()));
     }
 
     /** Nothing is added across units, the lines of a form, or the dates of snapshots. */

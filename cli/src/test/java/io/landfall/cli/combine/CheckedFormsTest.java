@@ -8,6 +8,7 @@ import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.TryCommand;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.json.Json;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -102,18 +103,24 @@ class CheckedFormsTest {
                 Meals issued;30;%d
                 """;
         file("a.csv", form.formatted("January", 40, 113, 2071));
-        combine(0, "in", "--out", "one.csv", "--yes", "--save-contract", "ward.odcs.yaml");
+        combine(0, "in", "--out", "one.csv", "--yes", "--strict", "--save-contract", "ward.odcs.yaml");
         assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("added over periods");
 
         file("b.csv", form.formatted("February", 42, 97, 1830));
         combine(0, "in", "--out", "two.csv", "--contract", "ward.odcs.yaml");
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("Some lines (Beds, 10) are added over periods in some columns (Value)");
+        combine(0, "in", "--out", "two.csv", "--contract", "ward.odcs.yaml", "--json");
+        assertThat(Json.mapper().readTree(out.toByteArray()).get("doubts"))
+                .singleElement()
+                .asString()
+                .contains("Some lines (Beds, 10) are added over periods");
+        combine(3, "in", "--out", "two.csv", "--contract", "ward.odcs.yaml", "--strict");
 
         ContractEditor editor = new ContractEditor(Files.readAllBytes(root.resolve("ward.odcs.yaml")));
         ((ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY)).remove("assumed");
         Files.write(root.resolve("ward.odcs.yaml"), editor.document());
-        combine(0, "in", "--out", "confirmed.csv", "--contract", "ward.odcs.yaml");
+        combine(0, "in", "--out", "confirmed.csv", "--contract", "ward.odcs.yaml", "--strict");
         assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("added over periods");
 
         ((ObjectNode) editor.property(editor.root(), FixedForm.PROPERTY)).retain("by");
