@@ -9,14 +9,17 @@ import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Question;
 import io.landfall.drafting.draft.ContractDraft;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.layout.Reading;
 import io.landfall.reading.layout.WrittenBook;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,9 +42,13 @@ class AddedSectionsTest {
                 .row("Fitters", "03", 9, 8);
     }
 
+    private static ContractDraft draft(WrittenBook book) throws IOException {
+        return Reading.draft(Reading.file("east.xlsx", book.xlsx()));
+    }
+
     @Test
     void aFormOfOneTableIsAmberUntilItHasTheSections() throws IOException {
-        ContractDraft old = Reading.draft(Reading.file("east.xlsx", staff().xlsx()));
+        ContractDraft old = draft(staff());
         byte[] both = staff().sheet("2")
                 .row("Section 2. Fuel")
                 .row("Kind", "Line code", "Total", "Lost", "Sold")
@@ -55,13 +62,7 @@ class AddedSectionsTest {
                 .singleElement()
                 .asString()
                 .contains("several sections", "Section 2. Fuel");
-        assertThat(Marked.dataset(old.yaml(), both)
-                        .view()
-                        .result()
-                        .orElseThrow()
-                        .notes())
-                .map(Message::code)
-                .contains("section.addable");
+        assertThat(notes(old, both)).contains("section.addable");
         assertThat(failures(added.contract(), both)).isEmpty();
         assertThat(added.next(both))
                 .hasSize(5)
@@ -75,7 +76,7 @@ class AddedSectionsTest {
 
     @Test
     void aFurtherSectionWithATotalOfTheSameNameGetsItsFormula() throws IOException {
-        ContractDraft old = Reading.draft(Reading.file("east.xlsx", staff().xlsx()));
+        ContractDraft old = draft(staff());
         byte[] both = staff().sheet("2")
                 .row("Section 2. Leave")
                 .row("Kind", "Line code", "Days", "Cases")
@@ -113,7 +114,7 @@ class AddedSectionsTest {
     @CsvSource({"Hours, Cases", "Total, Lost"})
     void aFormWithSectionsGetsAFurtherOneFromThePeriodOfTheFileOn(String first, String second) throws IOException {
         byte[] may = withFuel(staff()).xlsx();
-        ContractDraft old = Reading.draft(Reading.file("east.xlsx", may));
+        ContractDraft old = draft(withFuel(staff()));
         byte[] june = withFuel(staff("June"))
                 .sheet("3")
                 .row("Section 3. Repairs")
@@ -127,13 +128,7 @@ class AddedSectionsTest {
         DatasetContract contract = added.contract();
 
         assertThat(question(old.contract(), june)).contains("Sheet \"3\"", "Add the sections");
-        assertThat(Marked.dataset(old.yaml(), june)
-                        .view()
-                        .result()
-                        .orElseThrow()
-                        .notes())
-                .map(Message::code)
-                .contains("section.addable");
+        assertThat(notes(old, june)).contains("section.addable");
         assertThat(added.next(june))
                 .hasSize(8)
                 .contains(
@@ -154,9 +149,7 @@ class AddedSectionsTest {
 
     @Test
     void figuresOutsideAllTablesAsk() throws IOException {
-        DatasetContract contract = Reading.draft(
-                        Reading.file("east.xlsx", withFuel(staff()).xlsx()))
-                .contract();
+        DatasetContract contract = draft(withFuel(staff())).contract();
         WrittenBook pairs = withFuel(staff()).sheet("3").row("Sites", 7).row("Boilers", 12);
         WrittenBook wide = withFuel(staff()).sheet("3").row("Coal", "Wood").row(7, 12);
         WrittenBook beside = withFuel(staff()).row("Oil", "13", 5, 1, "", "Sites", 7);
@@ -169,12 +162,79 @@ class AddedSectionsTest {
         assertThat(Reading.of(contract, words.xlsx(), Map.of()).rows()).hasSize(5);
     }
 
+    /** A form with a title page, and further rows at one place. A row is a text with a bar between its cells. */
+    private static WrittenBook withRows(String place, String rows) {
+        WrittenBook book = new WrittenBook();
+        Consumer<String> addAt = here -> {
+            if (here.equals(place)) {
+                book.row();
+                rows.lines().forEach(row -> book.row((Object[]) row.split("\\|", -1)));
+                book.row();
+            }
+        };
+        book.sheet("Title").row("Monthly report").row("Depot: East").row("Period: May 2025");
+        addAt.accept("title page");
+        book.sheet("1");
+        addAt.accept("above");
+        book.row("Section 1. Work")
+                .row("Indicator", "Line code", "Total", "Nights")
+                .row("Drivers", "02", 21, 4)
+                .row("Fitters", "03", 9, 8);
+        withFuel(book).row().row("Director ________ Lee").row("ИНН", 7701234567L);
+        addAt.accept("below");
+        return book;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"title page", "above", "below"})
+    void figuresAmongTitlesAndSignaturesAsk(String place) throws IOException {
+        DatasetContract contract = draft(withRows("nowhere", "")).contract();
+
+        for (String rows : List.of("Boilers|12", "Boilers||12|5", "Boilers|Pumps\n12|5")) {
+            assertThat(question(contract, withRows(place, rows).xlsx()))
+                    .as(rows)
+                    .contains("Boilers");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"title page", "above"})
+    void codesAndDatesAmongTitlesDoNotAsk(String place) throws IOException {
+        DatasetContract contract = draft(withRows("nowhere", "")).contract();
+        WrittenBook book = withRows(place, """
+                Форма по ОКУД|0606010
+                Приказ №|412|от|15
+                Order no|77
+                Page|1
+                Phone|123456
+                Иванова А. А.|84951234567
+                Edition|2024
+                """);
+
+        assertThat(Reading.of(contract, book.xlsx(), Map.of()).rows()).hasSize(4);
+    }
+
+    @Test
+    void figuresThatTheFormAlwaysHasOnItsTitlePageAskOnce() throws IOException {
+        DatasetContract contract = draft(withRows("nowhere", "")).contract();
+        Question question = catchThrowableOfType(
+                        UnreadableFileException.class,
+                        () -> Reading.of(
+                                contract, withRows("title page", "Boilers|12").xlsx(), Map.of()))
+                .question()
+                .orElseThrow();
+
+        byte[] next = withRows("title page", "Boilers|14").xlsx();
+
+        assertThat(Reading.of(contract, next, Map.of(question.id(), Decisions.LEAVE_OUT))
+                        .rows())
+                .hasSize(4);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void tablesSideBySideAreRefused(boolean isNumbered) throws IOException {
-        DatasetContract contract = Reading.draft(
-                        Reading.file("east.xlsx", withFuel(staff()).xlsx()))
-                .contract();
+        DatasetContract contract = draft(withFuel(staff())).contract();
         WrittenBook book = staff().sheet("2")
                 .row("Section 2. Fuel")
                 .row("Kind", "Line code", "Total", "Lost", "Work", "Line code", "Hours");
@@ -187,6 +247,12 @@ class AddedSectionsTest {
         assertThatThrownBy(() -> Reading.of(
                         Reading.draft(Reading.file("east.xlsx", both)).contract(), both, Map.of()))
                 .hasMessageContaining("side by side");
+    }
+
+    private static List<String> notes(ContractDraft draft, byte[] file) throws IOException {
+        return Marked.dataset(draft.yaml(), file).view().result().orElseThrow().notes().stream()
+                .map(Message::code)
+                .toList();
     }
 
     private static String question(DatasetContract contract, byte[] file) {

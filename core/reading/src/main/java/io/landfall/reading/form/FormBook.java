@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public record FormBook(
         List<FormPart> parts,
         Map<Sheet, List<Row>> titles,
-        Map<Sheet, Title> surroundings,
+        Map<Sheet, List<Row>> surroundings,
         boolean hasParticulars,
         List<Sheet> tooLong) {
 
@@ -47,7 +47,7 @@ public record FormBook(
     public static FormBook of(Book book) throws IOException {
         List<FormPart> parts = new ArrayList<>();
         Map<Sheet, List<Row>> titles = new LinkedHashMap<>();
-        Map<Sheet, Title> surroundings = new LinkedHashMap<>();
+        Map<Sheet, List<Row>> surroundings = new LinkedHashMap<>();
         boolean hasParticulars = false;
         List<Sheet> tooLong = new ArrayList<>();
         for (Sheet sheet : book.sheets()) {
@@ -74,7 +74,7 @@ public record FormBook(
                                     || (row.line() > own.get(0).body().get(0).line() && Particulars.areAllOf(row)));
             parts.addAll(own);
             titles.put(sheet, outside(own.isEmpty() ? rows : own.get(0).above(), own));
-            surroundings.put(sheet, new Title(outside(rows, own)));
+            surroundings.put(sheet, outside(rows, own));
         }
         return new FormBook(parts, titles, surroundings, hasParticulars, tooLong);
     }
@@ -126,6 +126,16 @@ public record FormBook(
         return parts.stream().noneMatch(part -> part.sheet().equals(sheet));
     }
 
+    /** The rows of a sheet that no reader of a table judges: titles, captions, and the footers that are cut off. */
+    public List<Row> unread(Sheet sheet) {
+        List<FormPart> own =
+                parts.stream().filter(part -> part.sheet().equals(sheet)).toList();
+        return surroundings.getOrDefault(sheet, List.of()).stream()
+                .filter(row -> own.stream()
+                        .noneMatch(part -> row.line() > part.body().get(0).line() && row.line() <= part.last()))
+                .toList();
+    }
+
     /** The rows of the title sheets: those without a table that stand before the first one. */
     public List<List<Row>> covers() {
         return titles.entrySet().stream()
@@ -149,7 +159,7 @@ public record FormBook(
                 rows,
                 Stream.concat(Stream.of(part.sheet()), surroundings.keySet().stream())
                         .distinct()
-                        .map(surroundings::get)
+                        .map(sheet -> new Title(surroundings.getOrDefault(sheet, List.of())))
                         .toList());
     }
 }

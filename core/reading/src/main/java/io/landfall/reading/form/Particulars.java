@@ -1,10 +1,13 @@
 package io.landfall.reading.form;
 
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.row.CellKind;
 import io.landfall.reading.title.Labels;
 import io.landfall.reading.title.Title;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -16,7 +19,60 @@ final class Particulars {
 
     private static final Pattern WORDS = Pattern.compile("(?s).*(\\p{L}{2}|\\d-\\d\\d-\\d).*");
 
+    /** A year, a code with a leading zero, or a telephone number with its area code. */
+    private static final Pattern NO_FIGURE = Pattern.compile("(19|20)\\d\\d|0\\d+|\\+?\\d{10,}");
+
+    private static final int MAX_PREPOSITION_LENGTH = 3;
+
+    private static final List<Meaning> BEFORE_NO_FIGURE =
+            List.of(Meaning.CODE, Meaning.ITEM, Meaning.PERIOD, Meaning.DATE_PART, Meaning.FOOTNOTE);
+
     private Particulars() {}
+
+    /**
+     * The labels of the numbers of a row that are no particulars. A label stands to the left, or above a row without words.
+     *
+     * @param near the rows around it, in their order
+     * @param taken further numbers that are no figures
+     */
+    static List<String> labelsOfFigures(Row row, List<Row> near, Set<String> taken) {
+        if (PartRows.isSignature(row) || Title.isSplitDate(row)) {
+            return List.of();
+        }
+        boolean hasWords = PartRows.label(row) >= 0;
+        return PartRows.fields(row, CellKind.NUMBER)
+                .filter(field -> !NO_FIGURE.matcher(row.text(field)).matches() && !taken.contains(row.text(field)))
+                .filter(field -> near.stream().noneMatch(other -> namesDetail(other, field)))
+                .mapToObj(field -> hasWords ? labelOf(row, field) : textAbove(row, near, field))
+                .filter(Particulars::mayNameFigure)
+                .toList();
+    }
+
+    /** Such as the header «Код по ОКПО» above a number, or the caption «(номер телефона)» below it. */
+    private static boolean namesDetail(Row row, int field) {
+        return isDetail(row.text(field)) && !PartRows.isLine(row);
+    }
+
+    private static String textAbove(Row row, List<Row> near, int field) {
+        return near.stream()
+                .filter(upper -> upper.line() == row.line() - 1 && !PartRows.isSignature(upper))
+                .filter(upper -> !upper.isBlank(field))
+                .map(upper -> upper.text(field))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** "Order no", «от» and "Page" are followed by no figure, nor is a month. */
+    private static boolean mayNameFigure(String label) {
+        String words = Vocabulary.wordsOf(label);
+        return words.length() > MAX_PREPOSITION_LENGTH
+                && !label.contains("№")
+                && !isDetail(label)
+                && Vocabulary.month(words) == 0
+                && !Vocabulary.occursIn(Meaning.REGISTER, label)
+                && !Vocabulary.is(Meaning.ITEM, words.replaceFirst(".* ", ""))
+                && BEFORE_NO_FIGURE.stream().noneMatch(meaning -> Vocabulary.starts(meaning, label));
+    }
 
     /** Whether all numbers of a row are parts of a date, or follow a label such as «ИНН». */
     static boolean areAllOf(Row row) {

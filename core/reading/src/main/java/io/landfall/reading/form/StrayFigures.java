@@ -3,13 +3,16 @@ package io.landfall.reading.form;
 import io.landfall.format.record.Row;
 import io.landfall.reading.row.CellKind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Figures of a form that are in none of its parts: on a sheet without a table, or to the right of a table.
+ * Figures of a form that are in none of its parts: on a sheet without a table, among titles and signatures, or to the right of a table.
  *
  * @param line the first that has such a figure
  * @param names the words beside the figures, or else above them
@@ -35,6 +38,26 @@ public record StrayFigures(String sheet, long line, List<String> names) {
         return lines.stream()
                 .findFirst()
                 .map(line -> new StrayFigures(sheet, line, names.isEmpty() ? List.of(sheet) : names));
+    }
+
+    /**
+     * Those among titles and signatures. Most numbers there are codes and dates, so a figure needs a label that names neither.
+     *
+     * @param taken the values that the contract reads from the title, such as the number of a branch
+     */
+    public static Optional<StrayFigures> amongTitles(String sheet, List<Row> rows, Set<String> taken) {
+        Map<Long, List<String>> labels = new LinkedHashMap<>();
+        for (int at = 0; at < rows.size(); at++) {
+            Row row = rows.get(at);
+            List<Row> near = rows.subList(Math.max(0, at - 2), Math.min(rows.size(), at + 2));
+            List<String> own = Particulars.labelsOfFigures(row, near, taken);
+            if (!own.isEmpty()) {
+                labels.put(row.line(), own);
+            }
+        }
+        List<String> names =
+                labels.values().stream().flatMap(List::stream).distinct().toList();
+        return labels.keySet().stream().findFirst().map(line -> new StrayFigures(sheet, line, names));
     }
 
     /** The lines of another table, which begins lower than the header of a part. */

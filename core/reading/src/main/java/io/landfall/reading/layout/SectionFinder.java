@@ -161,7 +161,6 @@ final class SectionFinder {
         }
     }
 
-    /** The numbers on a title page are codes and dates. */
     private void askAboutStrays(FormBook form, Set<FormPart> known) throws UnreadableFileException {
         List<StrayFigures> strays = new ArrayList<>();
         known.forEach(part -> StrayFigures.beside(part).ifPresent(strays::add));
@@ -169,6 +168,9 @@ final class SectionFinder {
             boolean isTitlePage = form.covers().contains(rows) && valuesIn(new Title(rows)) > 0;
             if (!isTitlePage && form.isWithoutTables(sheet)) {
                 StrayFigures.onSheet(sheet.name(), rows).ifPresent(strays::add);
+            } else {
+                StrayFigures.amongTitles(sheet.name(), form.unread(sheet), takenFrom(form.unread(sheet)))
+                        .ifPresent(strays::add);
             }
         });
         for (StrayFigures stray : strays) {
@@ -176,6 +178,13 @@ final class SectionFinder {
                     TableQuestions.otherSection(stray.sheet(), stray.line(), stray.names(), false),
                     Decisions.LEAVE_OUT);
         }
+    }
+
+    private Set<String> takenFrom(List<Row> rows) {
+        Title title = new Title(rows);
+        return contract.reading().fromTitle().values().stream()
+                .flatMap(place -> title.find(place, false).stream())
+                .collect(Collectors.toSet());
     }
 
     private void askAboutOthers(Book book, FormBook form, Map<FormPart, FormSection> known)
