@@ -13,6 +13,7 @@ import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.pdf.TestOffice;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -211,7 +212,7 @@ class ClimateSummaryTest {
     @Test
     void holdsNumbersAsNumbersAndNativeChartsInTheWorkbook() throws Exception {
         Ready report = weather();
-        try (InputStream stream = Files.newInputStream(document(report, "xlsx"));
+        try (InputStream stream = OfficeSchemas.valid(document(report, "xlsx"));
                 XSSFWorkbook workbook = new XSSFWorkbook(stream)) {
             assertThat(workbook.getSheet("Charts").getDrawingPatriarch().getCharts())
                     .hasSize(4);

@@ -24,6 +24,7 @@ import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.totals.figure.FormColumns;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -265,7 +266,7 @@ class ConsolidatedTest {
         byte[] report = report("consolidated");
 
         assertThat(TestSheets.lines(report, 0)).contains(text + " section", text + " line|8", text + " memo|100");
-        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report))) {
+        try (Workbook book = WorkbookFactory.create(OfficeSchemas.valid(report))) {
             assertThat(book.getNumberOfSheets()).isGreaterThanOrEqualTo(3);
             book.forEach(sheet ->
                     sheet.forEach(row -> assertThat(row).noneMatch(cell -> cell.getCellType() == CellType.FORMULA)));

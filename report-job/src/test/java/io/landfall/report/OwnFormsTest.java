@@ -23,6 +23,7 @@ import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.servers.RandomRuns;
 import io.landfall.totals.mark.FormMistakes;
 import io.landfall.totals.verdict.ResultTable;
@@ -383,7 +384,7 @@ class OwnFormsTest {
 
         ReportOutcome.Ready all =
                 (ReportOutcome.Ready) sales.job().run(new ReportScope.PeriodReport("sales", Extent.ALL, "all"));
-        try (XSSFWorkbook filled = new XSSFWorkbook(Files.newInputStream(DocumentTexts.of(folder, all, "xlsx")))) {
+        try (XSSFWorkbook filled = new XSSFWorkbook(OfficeSchemas.valid(DocumentTexts.of(folder, all, "xlsx")))) {
             assertThat(filled.getSheetAt(0).getHeader().getCenter())
                     .isEqualTo("Данные неполны или требуют проверки: см. примечания.");
             assertThat(filled.getSheetAt(0).getHeader().getRight()).isEqualTo("\nФорма 7");
@@ -417,7 +418,7 @@ class OwnFormsTest {
                 .startsWith(IN_DOUBT, "Signed", "Remarks")
                 .anyMatch(line -> line.contains("rejected") && line.contains("a.csv"))
                 .anyMatch(line -> line.endsWith("lacks their verdicts: b.csv."));
-        try (XWPFDocument filled = new XWPFDocument(Files.newInputStream(report))) {
+        try (XWPFDocument filled = new XWPFDocument(OfficeSchemas.valid(report))) {
             assertThat(filled.getFootnotes().get(0).getParagraphs().get(0).getText())
                     .endsWith("Pump 0042");
             assertThat(filled.getParagraphs().get(2).getCTPPr().isSetPageBreakBefore())

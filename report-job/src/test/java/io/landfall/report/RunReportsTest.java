@@ -10,6 +10,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.query.source.Extent;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.totals.verdict.ResultTable;
 import io.landfall.totals.verdict.RunVerdict;
 import io.landfall.totals.verdict.Verdict;
@@ -116,7 +117,7 @@ class RunReportsTest {
                         "0.75|0.75|1|grip|slips")
                 .anyMatch(line -> line.startsWith("Evaluated under other formulas"))
                 .noneMatch(line -> line.contains("1970") || line.contains("/ 4"));
-        try (InputStream bytes = Files.newInputStream(TestRuns.workbook(report));
+        try (InputStream bytes = OfficeSchemas.valid(TestRuns.workbook(report));
                 XSSFWorkbook workbook = new XSSFWorkbook(bytes)) {
             assertThat(workbook.getSheet("Channels"))
                     .anyMatch(row -> String.valueOf(row.getCell(4)).equals(Double.toString(8.0 / 3)));

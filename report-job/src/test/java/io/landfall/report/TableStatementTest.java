@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.pdf.TestOffice;
-import java.io.ByteArrayInputStream;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -152,6 +152,6 @@ class TableStatementTest {
     }
 
     private static XSSFWorkbook open(Path workbook) throws IOException {
-        return new XSSFWorkbook(new ByteArrayInputStream(Files.readAllBytes(workbook)));
+        return new XSSFWorkbook(OfficeSchemas.valid(workbook));
     }
 }

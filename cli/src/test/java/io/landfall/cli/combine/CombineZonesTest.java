@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,7 +47,7 @@ class CombineZonesTest {
         assertThat(result.at("/columns/1/months")).hasToString("{\"2026-02\":\"1.50\",\"2026-04\":\"20.25\"}");
         assertThat(result.path("zone").asText()).isEqualTo(zone);
         assertThat(result.path("warnings")).isEmpty();
-        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("all.xlsx"))) {
+        try (FileSystem workbook = OfficeSchemas.validParts(root.resolve("all.xlsx"))) {
             assertThat(Files.readString(workbook.getPath("xl/sharedStrings.xml")))
                     .contains(">" + shown + "<");
             assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))

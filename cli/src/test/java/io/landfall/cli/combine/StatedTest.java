@@ -10,13 +10,13 @@ import io.landfall.cli.contracts.DraftCommand;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -295,7 +295,7 @@ class StatedTest {
 
         assertThat(json(3, "--out in/all.xlsx --yes").get("leftOut").toString())
                 .contains("all.xlsx: written by Landfall");
-        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("in/all.xlsx"))) {
+        try (FileSystem workbook = OfficeSchemas.validParts(root.resolve("in/all.xlsx"))) {
             assertThat(Files.readString(workbook.getPath("xl/workbook.xml")))
                     .containsSubsequence("name=\"Rows\"", "name=\"Totals\"");
             assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))
@@ -318,7 +318,7 @@ class StatedTest {
 
         assertThat(combine(0, "--out all.xlsx --yes"))
                 .contains("569.85\n  " + lacking, "57.75\n  Not in this table: 2 files");
-        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("all.xlsx"))) {
+        try (FileSystem workbook = OfficeSchemas.validParts(root.resolve("all.xlsx"))) {
             assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet2.xml"))
                             .replaceAll("(<[^>]*>)+", "|"))
                     .contains("|569.85|" + lacking, "|fuel.csv|In another table|see all.");

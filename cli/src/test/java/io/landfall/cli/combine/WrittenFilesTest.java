@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -101,7 +101,7 @@ class WrittenFilesTest {
                 """, "all.xlsx");
 
         String note = "Numbers with more than 15 digits are texts";
-        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("all.xlsx"))) {
+        try (FileSystem workbook = OfficeSchemas.validParts(root.resolve("all.xlsx"))) {
             assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))
                     .containsSubsequence("<v>0.75<", "<t>12345678901234.56<", "<v>0.25<", "<v>1234567890123.45<");
             assertThat(Files.readString(workbook.getPath("xl/styles.xml"))).contains("\"hh:mm:ss\"");

@@ -16,6 +16,7 @@ import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.source.Extent;
 import io.landfall.report.query.source.ReportSource;
 import io.landfall.report.spark.SharedSparkSession;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -176,7 +177,7 @@ class CurrentRowsTest {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(folder.resolve("outbox/shop-orders/rows"), "*.xlsx")) {
             for (Path file : files) {
-                try (InputStream bytes = Files.newInputStream(file);
+                try (InputStream bytes = OfficeSchemas.valid(file);
                         XSSFWorkbook workbook = new XSSFWorkbook(bytes)) {
                     Sheet sheet = workbook.getSheet("Rows");
                     long sum = 0;

@@ -12,8 +12,8 @@ import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
+import io.landfall.servers.OfficeSchemas;
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -325,7 +325,7 @@ class FormSheetsTest {
 
         byte[] report = report(stacked(isXlsx, "North", logo, png(4)), stacked(true, otherSender, logo, png(5)));
 
-        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report))) {
+        try (Workbook book = WorkbookFactory.create(OfficeSchemas.valid(report))) {
             assertThat(book.getAllPictures()).hasSize(kept).allMatch(picture -> Arrays.equals(picture.getData(), logo));
             assertThat(SheetPicture.on(book.getSheetAt(1)))
                     .hasSize(kept)
@@ -410,7 +410,7 @@ class FormSheetsTest {
 
     private static List<String> names(byte[] report) throws IOException {
         List<String> names = new ArrayList<>();
-        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report))) {
+        try (Workbook book = WorkbookFactory.create(OfficeSchemas.valid(report))) {
             book.forEach(sheet -> names.add(sheet.getSheetName()));
         }
         return names;

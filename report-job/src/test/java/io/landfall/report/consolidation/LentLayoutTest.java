@@ -12,6 +12,7 @@ import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -232,7 +233,7 @@ class LentLayoutTest {
         SentForm lender = sent(true, "North", FORM.replace("This month|Year to date", "Expenditure|Costs since start"));
         lender.sheet().orElseThrow().setColumnWidth(0, 2 * 256);
 
-        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report(lender, Optional.empty())))) {
+        try (Workbook book = WorkbookFactory.create(OfficeSchemas.valid(report(lender, Optional.empty())))) {
             Sheet sheet = book.getSheetAt(0);
             assertThat(sheet.getColumnWidth(0)).isGreaterThan("Tyres".length() * 256);
             assertThat(sheet.getColumnWidth(1)).isGreaterThan("Expenditure".length() * 256);

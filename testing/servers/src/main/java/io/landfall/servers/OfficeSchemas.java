@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +95,12 @@ public final class OfficeSchemas {
         } finally {
             Files.delete(file);
         }
+    }
+
+    /** Validates a file, and opens it as a zip to read its XML. */
+    public static FileSystem validParts(Path document) throws IOException {
+        valid(document).close();
+        return FileSystems.newFileSystem(document);
     }
 
     private static List<String> faults(InputStream xml, Set<String> drawings) throws IOException, XmlException {

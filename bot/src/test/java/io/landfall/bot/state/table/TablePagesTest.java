@@ -15,7 +15,6 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.settings.WebAccess;
 import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -25,12 +24,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.zip.ZipFile;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,12 +153,10 @@ class TablePagesTest {
         Path file = Files.write(
                 folder.resolve("rows.xlsx"),
                 get("/tables/xlsx", "SELECT n FROM wells ORDER BY n").body());
-        String sheet;
-        try (ZipFile workbook = new ZipFile(file.toFile());
-                InputStream rows = workbook.getInputStream(workbook.getEntry("xl/worksheets/sheet1.xml"))) {
-            sheet = new String(rows.readAllBytes(), StandardCharsets.UTF_8);
+        try (FileSystem workbook = OfficeSchemas.validParts(file)) {
+            assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))
+                    .contains("<v>300</v>");
         }
-        assertThat(sheet).contains("<v>300</v>");
         assertThat(page("/tables/xlsx", "SELECT x")).contains("column \"x\" does not exist");
         assertThat(get("/tables/exe", "SELECT 1").statusCode()).isEqualTo(404);
     }

@@ -2,12 +2,12 @@ package io.landfall.cli.combine.generated;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.cli.combine.generated.GeneratedForms.Place;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ record FormTrial(long seed, GeneratedForms forms, Result unanswered, Result reco
     /** Reads the grids of the sheet "Totals". Lines lose their codes, and headers their units. */
     private static Map<Place, BigDecimal> totals(Path workbook) throws IOException {
         Map<Place, BigDecimal> totals = new HashMap<>();
-        try (InputStream in = Files.newInputStream(workbook);
+        try (InputStream in = OfficeSchemas.valid(workbook);
                 XSSFWorkbook book = new XSSFWorkbook(in)) {
             List<String> headers = new ArrayList<>();
             for (Row row : book.getSheet("Totals")) {

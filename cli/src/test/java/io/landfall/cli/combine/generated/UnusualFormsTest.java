@@ -6,6 +6,7 @@ import io.landfall.cli.combine.generated.FilledForm.Layout;
 import io.landfall.cli.combine.generated.FilledForm.Part;
 import io.landfall.cli.combine.generated.FilledForm.Section;
 import io.landfall.cli.combine.generated.FilledForm.Topic;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,7 @@ class UnusualFormsTest {
         assertThat(combined.exitCode()).as(combined.errors()).isZero();
         assertThat(combined.json().path("warnings")).isEmpty();
         List<String> texts = new ArrayList<>();
-        try (InputStream in = Files.newInputStream(root.resolve("forms.xlsx"));
+        try (InputStream in = OfficeSchemas.valid(root.resolve("forms.xlsx"));
                 XSSFWorkbook book = new XSSFWorkbook(in)) {
             book.forEach(sheet -> sheet.forEach(row -> row.forEach(cell -> {
                 assertThat(cell.getCellType()).isNotEqualTo(CellType.FORMULA);
