@@ -84,7 +84,7 @@ final class Remarks {
         CheckList checked = checks.get(name);
         if (checked != null && entry.statement().isPresent()) {
             unproven.add(name, entry.statement().get(), questions);
-            checks.put(name, UnprovenAnswers.checks(checked, entry.statement()));
+            checks.put(name, UnprovenAnswers.checks(checked, entry.statement(), questions));
         }
     }
 

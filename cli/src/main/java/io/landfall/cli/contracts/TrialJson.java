@@ -64,7 +64,7 @@ final class TrialJson {
         file.set(
                 "checks",
                 stored.map(each -> outcome.isUnconfirmed()
-                                ? UnprovenAnswers.checks(each.checks(), each.statement())
+                                ? UnprovenAnswers.checks(each.checks(), each.statement(), outcome.recommended())
                                 : each.checks())
                         .map(CheckList::json)
                         .orElseGet(file::arrayNode));

@@ -9,8 +9,11 @@ import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Item;
 import io.landfall.contract.reading.Statement.Kind;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.question.TableQuestions;
 import io.landfall.totals.statement.ShownStatement;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,9 @@ public final class UnprovenAnswers {
 
     private final Map<String, Loss> losses = new TreeMap<>();
 
+    /** What files have beside the sections of their form. A statement has no amounts for it, since it is in no column. */
+    private final Map<String, Message> outside = new TreeMap<>();
+
     /** What one file lacks. */
     private record Loss(String file, Statement statement, Item item, List<Question> questions) {
         /** The subject of a doubt about lines is its reason. Other subjects are lines or sheets of one file. */
@@ -52,6 +58,7 @@ public final class UnprovenAnswers {
 
     /** Adds a file whose answers were the recommendations of these questions. */
     public void add(String file, Statement statement, List<Question> questions) {
+        outsideForm(questions).ifPresent(figures -> outside.put(file, figures));
         answered(statement)
                 .ifPresent(item -> losses.put(
                         file,
@@ -68,22 +75,41 @@ public final class UnprovenAnswers {
         return statement.item(Kind.ANSWERED).filter(item -> item.lines() > 0);
     }
 
+    private static Optional<Message> outsideForm(List<Question> questions) {
+        List<String> sheets = questions.stream()
+                .flatMap(question -> TableQuestions.sheetOutsideForm(question).stream())
+                .distinct()
+                .toList();
+        return sheets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Message.of("statement.outside-form").with("sheets", Decisions.listed(sheets)));
+    }
+
     /** The checks of such a file. They do not claim that no figures are left out, if an answer left some out. */
-    public static CheckList checks(CheckList checks, Optional<Statement> statement) {
-        Optional<Check> failure = statement.flatMap(found -> answered(found)
-                .map(item -> new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.FAILS, detail(found, item))));
+    public static CheckList checks(CheckList checks, Optional<Statement> statement, List<Question> questions) {
+        Optional<Check> failure = statement
+                .flatMap(found -> answered(found).map(item -> detail(found, item)))
+                .or(() -> outsideForm(questions).map(UnprovenAnswers::detail))
+                .map(detail -> new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.FAILS, detail));
         return new CheckList(
                 Stream.concat(checks.checks().stream(), failure.stream()).toList());
     }
 
     private static Message detail(Statement statement, Item item) {
-        return Message.of("statement.unconfirmed").with("figures", new ShownStatement(statement).figures(item));
+        return detail(new ShownStatement(statement).figures(item));
+    }
+
+    private static Message detail(Message figures) {
+        return Message.of("statement.unconfirmed").with("figures", figures);
     }
 
     /** What one file lacks; empty if nothing. */
     public Message about(String file) {
         Loss loss = losses.get(file);
-        return loss == null ? Message.NONE : detail(loss.statement(), loss.item());
+        if (loss != null) {
+            return detail(loss.statement(), loss.item());
+        }
+        return outside.containsKey(file) ? detail(outside.get(file)) : Message.NONE;
     }
 
     /** One for each cause, each on one line. */
@@ -93,20 +119,37 @@ public final class UnprovenAnswers {
 
     /** The same for some of the files. */
     public List<String> warnings(Predicate<String> isListed) {
+        return Stream.concat(aboutLines(isListed), aboutForms(isListed)).toList();
+    }
+
+    private Stream<String> aboutForms(Predicate<String> isListed) {
+        Map<Message, List<String>> files = new LinkedHashMap<>();
+        outside.forEach((file, figures) -> {
+            if (isListed.test(file)) {
+                files.computeIfAbsent(figures, any -> new ArrayList<>()).add(file);
+            }
+        });
+        return files.entrySet().stream()
+                .map(same -> names(same.getValue()) + ": --yes left out "
+                        + same.getKey().onOneLine(MAX_TEXT).english() + ". To decide yourself, run it without --yes.");
+    }
+
+    private static String names(List<String> files) {
+        return Phrases.first(files, MAX_NAMES).onOneLine(MAX_TEXT).english();
+    }
+
+    private Stream<String> aboutLines(Predicate<String> isListed) {
         return losses.values().stream()
                 .filter(loss -> isListed.test(loss.file()))
                 .collect(Collectors.groupingBy(Loss::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(UnprovenAnswers::warning)
-                .toList();
+                .map(UnprovenAnswers::warning);
     }
 
     private static String warning(List<Loss> same) {
         Loss first = same.get(0);
-        String files = Phrases.first(same.stream().map(Loss::file).toList(), MAX_NAMES)
-                .onOneLine(MAX_TEXT)
-                .english();
+        String files = names(same.stream().map(Loss::file).toList());
         String lines = first.item().excerpts().stream()
                 .limit(MAX_LINES)
                 .map(line -> UntrustedText.line(

@@ -131,6 +131,38 @@ class CheckedFormsTest {
                 .contains("Some lines (Beds, 10) are added over periods");
     }
 
+    @Test
+    void warnsOfAFurtherTableThatARecommendedAnswerLeavesOut() throws IOException {
+        sections("East", "January", 1, 1203.5, 40);
+        combine(0, "in", "--out", "one.csv", "--yes", "--strict", "--save-contract", "costs.odcs.yaml");
+        for (String depot : List.of("North", "West")) {
+            sections(depot, "January", 2 * depot.length(), 2950, 25);
+            addRepairs(root.resolve("in/" + depot + " January.xlsx"));
+        }
+        String loss = "left out figures that are in no section of the form, on these sheets: 'Repairs'";
+
+        combine(0, "in", "--out", "all.csv", "--yes", "--contract", "costs.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .containsSubsequence("Left out without proof", "North January.xlsx, West January.xlsx: --yes " + loss);
+        combine(3, "in", "--out", "strict.csv", "--yes", "--strict", "--json", "--contract", "costs.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("--yes " + loss, "a recommended answer " + loss);
+        assertThat(tried("in/West January.xlsx", "--yes")).contains("Warning: ", "--yes " + loss);
+    }
+
+    private static void addRepairs(Path file) throws IOException {
+        try (XSSFWorkbook book = new XSSFWorkbook(new ByteArrayInputStream(Files.readAllBytes(file)));
+                OutputStream written = Files.newOutputStream(file)) {
+            fill(
+                    book.createSheet("Repairs"),
+                    List.of(
+                            List.of("Section 3. Repairs"),
+                            List.of("Kind", "Line code", "Hours", "Cases"),
+                            List.of("Engines", "31", 7771, 13),
+                            List.of("Wheels", "32", 8882, 14)));
+            book.write(written);
+        }
+    }
+
     private void sections(String depot, String month, int size, double wages, int people) throws IOException {
         List<List<?>> rows = List.of(
                 List.of("Depot: " + depot),
@@ -150,19 +182,22 @@ class CheckedFormsTest {
         Path file = Files.createDirectories(root.resolve("in")).resolve(depot + " " + month + ".xlsx");
         try (XSSFWorkbook book = new XSSFWorkbook();
                 OutputStream written = Files.newOutputStream(file)) {
-            Sheet sheet = book.createSheet("Form");
-            for (int at = 0; at < rows.size(); at++) {
-                Row row = sheet.createRow(at);
-                for (Object value : rows.get(at)) {
-                    Cell cell = row.createCell(row.getPhysicalNumberOfCells());
-                    if (value instanceof Number number) {
-                        cell.setCellValue(number.doubleValue());
-                    } else {
-                        cell.setCellValue(value.toString());
-                    }
+            fill(book.createSheet("Form"), rows);
+            book.write(written);
+        }
+    }
+
+    private static void fill(Sheet sheet, List<List<?>> rows) {
+        for (int at = 0; at < rows.size(); at++) {
+            Row row = sheet.createRow(at);
+            for (Object value : rows.get(at)) {
+                Cell cell = row.createCell(row.getPhysicalNumberOfCells());
+                if (value instanceof Number number) {
+                    cell.setCellValue(number.doubleValue());
+                } else {
+                    cell.setCellValue(value.toString());
                 }
             }
-            book.write(written);
         }
     }
 

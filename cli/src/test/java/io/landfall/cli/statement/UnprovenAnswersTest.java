@@ -53,12 +53,12 @@ class UnprovenAnswersTest {
     void doesNotClaimThatNoFiguresAreLeftOut() {
         CheckList passed = new CheckList(List.of(new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.HOLDS)));
 
-        assertThat(UnprovenAnswers.checks(passed, Optional.of(statement(Kind.ANSWERED, "7")))
+        assertThat(UnprovenAnswers.checks(passed, Optional.of(statement(Kind.ANSWERED, "7")), List.of())
                         .failures())
                 .singleElement()
                 .asString()
                 .contains("a recommended answer left out 1 line with 7");
-        assertThat(UnprovenAnswers.checks(passed, Optional.of(statement(Kind.PROVEN, "7"))))
+        assertThat(UnprovenAnswers.checks(passed, Optional.of(statement(Kind.PROVEN, "7")), List.of()))
                 .isEqualTo(passed);
     }
 }

@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Question.Kind;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.reading.decision.Decisions;
 import java.util.List;
+import java.util.Optional;
 
 /** Questions about which tables of a file are read: sheets, tables side by side, lists of a document, and files of a zip. */
 public final class TableQuestions {
@@ -119,6 +120,15 @@ public final class TableQuestions {
         return Entry.of(Kind.SHEET, "long", Decisions.scope(List.of(sheet)), text)
                 .choice(Decisions.LEAVE_OUT, Message.of("sheet.leave-out"))
                 .orRefuse();
+    }
+
+    /** The sheet of a question of {@link #otherSection} or {@link #longSheet}; empty for other questions. */
+    public static Optional<String> sheetOutsideForm(Question question) {
+        Message whole = question.text();
+        Message text = whole.values().get("question") instanceof Message asked ? asked : whole;
+        return List.of("section.unknown", "section.long-sheet").contains(text.code())
+                ? Optional.of(String.valueOf(text.values().get("sheet")))
+                : Optional.empty();
     }
 
     public static Question missingSections(List<String> names) {
