@@ -119,6 +119,22 @@ public final class EightBytes {
                 : hash(bytes, offset, length) | Long.MIN_VALUE;
     }
 
+    /**
+     * A {@linkplain #key key} for those who do not compare the bytes afterwards. It mixes each word twice. After one round, the next word
+     * can cancel a difference in the last byte, so "Store 02, 09, 09 Northern Mall" has the key of "Store 05, 06, 06 Northern Mall".
+     */
+    public static long fingerprint(byte[] bytes, int offset, int length) {
+        if (length < Long.BYTES) {
+            return key(bytes, offset, length);
+        }
+        long hash = length * 0x9E3779B97F4A7C15L;
+        int last = offset + length - Long.BYTES;
+        for (int i = offset; i < offset + length; i += Long.BYTES) {
+            hash = mixed(mixed(hash ^ at(bytes, Math.min(i, last))));
+        }
+        return hash | Long.MIN_VALUE;
+    }
+
     private static long hash(byte[] bytes, int offset, int length) {
         long hash = length * 0x9E3779B97F4A7C15L;
         int last = offset + length - Long.BYTES;

@@ -4,8 +4,8 @@ import io.landfall.format.text.EightBytes;
 import java.util.Arrays;
 
 /**
- * The texts of a column that looked suspect and turned out to be plain, by their {@linkplain EightBytes#key keys} of 64 bits. It takes no
- * more once it is full.
+ * The texts of a column that looked suspect and turned out to be plain, by their {@linkplain EightBytes#fingerprint keys} of 64 bits. It
+ * takes no more once it is full.
  */
 final class PlainTexts {
     private static final int MIN_SLOTS = 64;
@@ -19,7 +19,7 @@ final class PlainTexts {
     private int size;
 
     boolean contains(byte[] data, int from, int to) {
-        return slots[slot(EightBytes.key(data, from, to - from))] != FREE;
+        return slots[slot(EightBytes.fingerprint(data, from, to - from))] != FREE;
     }
 
     /** Adds a text that it does not contain. */
@@ -36,7 +36,7 @@ final class PlainTexts {
                 }
             }
         }
-        long key = EightBytes.key(data, from, to - from);
+        long key = EightBytes.fingerprint(data, from, to - from);
         slots[slot(key)] = key;
     }
 
