@@ -180,6 +180,17 @@ class SchoolAndClinicFormsTest {
             Paid subscribers                | true
             Paid-up capital                 | true
             Invoices not yet paid           | true
+            Точки продаж                    | true
+            Менеджеры по закупкам           | true
+            Sales staff                     | true
+            Cost centres                    | true
+            Объём продаж                    | false
+            Сумма розничных продаж          | false
+            Итого по продажам               | false
+            Выручка от продаж               | false
+            Sales volume                    | false
+            Sales revenue                   | false
+            Cost of fuel                    | false
             Отработано часов                | false
             Всего израсходовано угля        | false
             Оплачено счетов                 | false
@@ -187,7 +198,7 @@ class SchoolAndClinicFormsTest {
             Paid to suppliers               | false
             Paid wages                      | false
             """)
-    void aParticipleThatMayNameAStateIsNoEvidence(String words, boolean isAssumed) throws IOException {
+    void aWordOfAFlowThatNamesAStateIsNoEvidence(String words, boolean isAssumed) throws IOException {
         DatasetContract contract = draft(start().row("Раздел 2. Хозяйство")
                 .row("Показатель", "№ строки", "Значение")
                 .row(words, "11", 4)

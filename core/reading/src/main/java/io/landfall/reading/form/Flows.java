@@ -31,6 +31,17 @@ public final class Flows {
     private static final Pattern ATTRIBUTE = Pattern.compile(
             "(?iU)\\b(paid|issued|hired|admitted)(?=-|\\s+(?!(in|out|to|by|for|from|during|this|amount)\\b)\\p{L})");
 
+    /** «Точки продаж» and «Менеджеры по закупкам» are no flows, unlike «Объём продаж» and «Итого по продажам». */
+    private static final Pattern GENITIVE = Pattern.compile("(?iU)"
+            + "\\b(?!(объ[её]м|сумм|количеств|числ|стоимост|итог|всего|план|факт|рост|в[оа]?\\b|из\\b|от\\b|по\\b))"
+            + "\\p{L}+(?<![иы]х)\\s+(по\\s+)?(продаж(ам)?|закупок|закупкам|покупок|доходов|расходов|затрат)\\b");
+
+    /** "Sales staff" and "Cost centres" are no flows, unlike "Sales volume" and "Cost of fuel". */
+    private static final Pattern COMPOUND = Pattern.compile("(?iU)"
+            + "\\b(sales?|purchase|income|revenue|expense|cost|payment|payroll|profit|salary|wage)\\s+"
+            + "(?!(amount|total|value|volume|fund|tax|from|this|during|before|after|with|without|excl|incl)\\p{L}*)"
+            + "(?=\\p{L}{4})");
+
     private final List<String> names;
     private final List<Summary> summaries;
     private final Set<String> proven = new HashSet<>();
@@ -77,7 +88,7 @@ public final class Flows {
 
     private static String withoutStates(String text) {
         String rest = text;
-        for (Pattern state : List.of(NEGATED, CLAUSE, ATTRIBUTE)) {
+        for (Pattern state : List.of(NEGATED, CLAUSE, ATTRIBUTE, GENITIVE, COMPOUND)) {
             rest = state.matcher(rest).replaceAll(" ");
         }
         return rest;
