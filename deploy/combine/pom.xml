@@ -64,6 +64,12 @@
 
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-test-servers</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-generator</artifactId>
       <scope>test</scope>
     </dependency>

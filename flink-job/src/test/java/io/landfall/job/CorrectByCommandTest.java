@@ -11,6 +11,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.manifest.Corrections;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -182,7 +183,7 @@ class CorrectByCommandTest {
         ByteArrayOutputStream corrected = new ByteArrayOutputStream();
         try (InputStream in = job.store()
                         .open(Layout.rejectsWorkbook("holes", file.file().fileId()));
-                XSSFWorkbook book = new XSSFWorkbook(in)) {
+                XSSFWorkbook book = new XSSFWorkbook(OfficeSchemas.valid(in.readAllBytes()))) {
             assertThat(book.getSheetAt(0).getRow(0).cellIterator())
                     .toIterable()
                     .filteredOn(cell -> !cell.getSheet().isColumnHidden(cell.getColumnIndex()))

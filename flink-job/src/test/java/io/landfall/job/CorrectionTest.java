@@ -14,6 +14,7 @@ import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.rows.correction.ExportRejects;
 import io.landfall.rows.correction.ExportRejects.Written;
 import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.servers.OfficeSchemas;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -124,7 +125,7 @@ class CorrectionTest {
         assertThat(answers("workbook")).containsExactly("500 rejected rows of куст 2026.csv");
         try (InputStream in = job.store()
                         .open(Layout.rejectsWorkbook("wells", first.file().fileId()));
-                XSSFWorkbook workbook = new XSSFWorkbook(in);
+                XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(in.readAllBytes()));
                 OutputStream out = Files.newOutputStream(corrected)) {
             Sheet sheet = workbook.getSheetAt(0);
             assertThat(text(sheet.getRow(0), 0)).isEqualTo("_file");
@@ -273,7 +274,7 @@ class CorrectionTest {
         ByteArrayOutputStream corrected = new ByteArrayOutputStream();
         try (InputStream in = Files.newInputStream(
                         export("wells", "texts.csv", "texts").workbook());
-                XSSFWorkbook workbook = new XSSFWorkbook(in)) {
+                XSSFWorkbook workbook = new XSSFWorkbook(OfficeSchemas.valid(in.readAllBytes()))) {
             Sheet sheet = workbook.getSheetAt(0);
             assertThat(sheet)
                     .extracting(row -> text(row, NAME))

@@ -2,6 +2,7 @@ package io.landfall.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ record Laptop(Path folder, Map<String, String> environment) {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".xlsx")).toList()) {
-                try (Workbook book = WorkbookFactory.create(file.toFile(), null, true)) {
+                try (Workbook book = WorkbookFactory.create(OfficeSchemas.valid(file))) {
                     numbers.addAll(numbers(book.getSheetAt(0), List.of(headers)));
                 }
             }

@@ -3,11 +3,11 @@ package io.landfall.system.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import io.landfall.servers.OfficeSchemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -97,7 +97,7 @@ final class BuilderTrial {
                 .toURL()
                 .openStream()) {
             Files.copy(in, file);
-            return FileSystems.newFileSystem(file);
+            return OfficeSchemas.validParts(file);
         }
     }
 

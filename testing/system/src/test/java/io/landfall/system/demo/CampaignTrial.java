@@ -3,12 +3,12 @@ package io.landfall.system.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.system.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -134,7 +134,7 @@ final class CampaignTrial {
         try (InputStream report = URI.create(address).toURL().openStream()) {
             Files.copy(report, copy);
         }
-        try (FileSystem parts = FileSystems.newFileSystem(copy)) {
+        try (FileSystem parts = OfficeSchemas.validParts(copy)) {
             return Files.readString(parts.getPath("word/document.xml"))
                     .replace("</w:tc>", "|")
                     .replaceAll("<[^>]*>", "");

@@ -6,6 +6,7 @@ import static io.landfall.system.demo.OfficesTrial.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.system.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -147,7 +147,7 @@ final class ClosingTrial {
         try (InputStream document = URI.create(address).toURL().openStream()) {
             Files.copy(document, copy, StandardCopyOption.REPLACE_EXISTING);
         }
-        try (FileSystem parts = FileSystems.newFileSystem(copy)) {
+        try (FileSystem parts = OfficeSchemas.validParts(copy)) {
             return Files.readString(parts.getPath("word/document.xml")).replaceAll("(?U)(<[^>]*>|\\s)++", " ");
         }
     }

@@ -3,11 +3,11 @@ package io.landfall.system.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.Browser;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.system.Eventually;
 import io.landfall.system.SharedSystem;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -96,7 +96,7 @@ final class SenderTrial {
     }
 
     private static Path fill(Path template) throws IOException {
-        try (XSSFWorkbook book = new XSSFWorkbook(new ByteArrayInputStream(Files.readAllBytes(template)));
+        try (XSSFWorkbook book = new XSSFWorkbook(OfficeSchemas.valid(template));
                 OutputStream out = Files.newOutputStream(template)) {
             Sheet sheet = book.getSheetAt(0);
             for (int n = 1; n <= 10; n++) {

@@ -4,13 +4,12 @@ import static io.landfall.system.Assertion.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.settings.Setting;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.demo.SeriesModel.Row;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -59,7 +58,7 @@ record SeriesReaders(LocalCluster cluster, String dataset, SeriesModel model) {
     }
 
     private static List<String> rows(Path file) throws IOException {
-        try (XSSFWorkbook book = new XSSFWorkbook(new ByteArrayInputStream(Files.readAllBytes(file)))) {
+        try (XSSFWorkbook book = new XSSFWorkbook(OfficeSchemas.valid(file))) {
             Sheet sheet = book.getSheetAt(0);
             return IntStream.rangeClosed(1, sheet.getLastRowNum())
                     .mapToObj(sheet::getRow)
@@ -79,7 +78,7 @@ record SeriesReaders(LocalCluster cluster, String dataset, SeriesModel model) {
         eventually(() -> assertThat(outbox()).isDirectoryContaining("glob:**/" + dataset + "_*.json"));
         try (DirectoryStream<Path> documents = Files.newDirectoryStream(outbox(), "*.docx");
                 FileSystem report =
-                        FileSystems.newFileSystem(documents.iterator().next())) {
+                        OfficeSchemas.validParts(documents.iterator().next())) {
             String text = Files.readString(report.getPath("word/document.xml")).replaceAll("(<[^>]*>)+", "|");
             if (model.byMonth().size() == 1) { // one month has no table of its own
                 assertThat(text)

@@ -17,9 +17,11 @@ import io.landfall.deployer.status.JobStatus;
 import io.landfall.deployer.status.PausedDataset;
 import io.landfall.deployer.status.ProposedDataset;
 import io.landfall.deployer.upgrade.UpgradeGate;
+import io.landfall.servers.OfficeSchemas;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +30,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -316,9 +317,8 @@ abstract class ReleaseTrial {
 
     /** The paragraphs and cells of a DOCX, each followed by a space. */
     static String text(Path document) throws IOException {
-        try (ZipFile zip = new ZipFile(document.toFile())) {
-            byte[] xml = zip.getInputStream(zip.getEntry("word/document.xml")).readAllBytes();
-            return new String(xml, StandardCharsets.UTF_8)
+        try (FileSystem parts = OfficeSchemas.validParts(document)) {
+            return Files.readString(parts.getPath("word/document.xml"))
                     .replace("</w:p>", " ")
                     .replaceAll("<[^>]*>", "");
         }
