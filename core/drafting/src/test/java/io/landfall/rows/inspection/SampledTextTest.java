@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A text of four blocks stands for a large one. */
 class SampledTextTest {
@@ -80,6 +82,79 @@ class SampledTextTest {
                         Reading.utf8(text),
                         Map.of(question.id(), question.choices().get(0).value())))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",,,", "\"\", ,,\"\"", "Day,Shop,Pieces,Amount 1"})
+    void aLineThatIsNoRowRaisesAQuestionWhoseAnswerLeavesItOut(String line) throws IOException {
+        DatasetContract contract = Reading.contract(Sales.COLUMNS.replace("Amount", "Amount 1"), "reading: ask");
+        String text = Sales.HEADER.replace("Amount", "Amount 1") + HALF + line + "\n" + HALF;
+
+        Question question = catchThrowableOfType(UnreadableFileException.class, () -> read(contract, text))
+                .question()
+                .orElseThrow();
+        Reading whole = Reading.of(
+                contract,
+                Reading.utf8(text),
+                Map.of(question.id(), question.choices().get(0).value()));
+
+        assertThatThrownBy(() -> read(contract, text)).hasMessageContaining("Line 18002");
+        assertThat(whole.rows()).hasSize(36_000);
+        assertThat(whole.rejected()).isZero();
+    }
+
+    /** The second and the last field have no name. The given line is line 18002. */
+    private static String withUnnamedFields(String line) {
+        String half = HALF.replace(",North", ",,\"North, 5\"\" pipes\"")
+                .replace(",South", ",\"\",South 5\"")
+                .replace("\n", ", \n");
+        return "Day,,Shop,Pieces,Amount,\n" + half + line + "\n" + half;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2025-03-04,,West,1,2.00,7.5",
+                "2025-03-04,7.5,West,1,2.00,",
+                "2025-03-04,,\"West,\",1,2.00,\"7.5\""
+            })
+    void aValueInAFieldWithoutANameIsNamedAsInASmallFile(String line) throws IOException {
+        String text = withUnnamedFields(line);
+
+        for (Reading reading : List.of(read(Sales.ASK, text), Reading.of(Sales.ASK, text))) {
+            assertThat(reading.rows()).hasSize(36_001);
+            assertThat(reading.notes())
+                    .singleElement()
+                    .asString()
+                    .contains("line 18002 has \"7.5\" in a column without a name");
+            assertThat(reading.trial().checks().failures())
+                    .singleElement()
+                    .asString()
+                    .contains("line 18002 has \"7.5\"");
+        }
+    }
+
+    @Test
+    void emptyFieldsWithoutANameAndIgnoredOnesGetNoNote() throws IOException {
+        DatasetContract ignoring = Reading.contract(Sales.COLUMNS, "reading: ask", "unexpectedColumns: ignore");
+        String clean = withUnnamedFields("2025-03-04,,West,1,2.00,");
+        String filled = withUnnamedFields("2025-03-04,,West,1,2.00,7.5");
+
+        for (Reading reading : List.of(
+                read(Sales.ASK, clean),
+                Reading.of(Sales.ASK, clean),
+                read(ignoring, filled),
+                Reading.of(ignoring, filled))) {
+            assertThat(reading.notes()).isEmpty();
+            assertThat(reading.trial().checks().failures()).isEmpty();
+        }
+    }
+
+    @Test
+    void theEndsAloneDoNotSettleATextWithAnUnknownColumnWithoutAName() throws IOException {
+        String text = Sales.HEADER.replace("\n", ",\n") + (HALF + HALF).replace("\n", ",7\n");
+
+        assertThat(sampled(Sales.ASK, Reading.utf8(text), Map.of())).isEmpty();
     }
 
     @Test

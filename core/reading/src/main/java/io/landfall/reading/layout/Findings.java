@@ -10,6 +10,7 @@ import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What processing saw in a file. Sums and doubts are only taken if the finder had just its head and tail.
+ * What processing saw in a file. Sums, doubts and unnamed values are only taken if the finder had just its head and tail.
  *
  * @param sums of the fields that the file's total has, by their numbers from 0
  * @param doubt the first line that contradicts the layout
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * @param unstored empty if all rows are stored as they were read
  * @param audited empty if the file is not audited
  * @param rounded the first number that lost digits in each column, by its index
+ * @param unnamed the first value in a field without a name
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,
@@ -51,8 +53,10 @@ public record Findings(
         Optional<AuditedRows> audited,
 
         @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        Map<Integer, Rounded> rounded) {
-    public static final Findings NONE = new Findings(Map.of(), Optional.empty());
+        Map<Integer, Rounded> rounded,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<UnnamedValue> unnamed) {
+    public static final Findings NONE = new Findings(Map.of(), Optional.empty(), Optional.empty());
 
     private static final int MAX_ROUNDED = 10;
 
@@ -84,12 +88,12 @@ public record Findings(
     }
 
     /** Of a sampled file. */
-    public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
-        this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty(), Map.of());
+    public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt, Optional<UnnamedValue> unnamed) {
+        this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty(), Map.of(), unnamed);
     }
 
     public Findings with(AuditedRows rows) {
-        return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows), rounded);
+        return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows), rounded, unnamed);
     }
 
     /** Whether answers call for a look at every row of a large file. */
@@ -115,7 +119,8 @@ public record Findings(
                 widths,
                 Stream.concat(unstored.stream(), later.unstored.stream()).reduce(UnstoredRows::plus),
                 Stream.concat(audited.stream(), later.audited.stream()).reduce(AuditedRows::plus),
-                first);
+                first,
+                unnamed.or(later::unnamed));
     }
 
     /** Whether a total has figures, and each is the sum of its field. */
@@ -212,8 +217,11 @@ public record Findings(
             decisions.note(inWords(checked));
             table = table.withTotal(checked);
         }
+        unnamed.ifPresent(value -> value.report(contract, decisions));
         decisions.notes().forEach(notes);
-        return layout.withTables(List.of(table));
+        List<Check> checks = Stream.concat(layout.checks().stream(), decisions.checks().stream())
+                .toList();
+        return layout.withTables(List.of(table)).audited(Check.combined(checks), layout.statement());
     }
 
     static Message inWords(Total total) {

@@ -41,6 +41,7 @@ import io.landfall.reading.row.UnitRows;
 import io.landfall.reading.spelling.Spellings;
 import io.landfall.reading.title.TitleColumns;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,6 +80,13 @@ public final class TableFinder {
         /** What its title lines say. */
         public Map<String, String> parameters() {
             return TitleParameters.of(head.frame().titles());
+        }
+
+        /** Whether a field without a name is reported as an unknown column, so that its values are no {@link UnnamedValue}. */
+        public boolean reportsUnnamedColumn(DatasetContract contract) {
+            return UnnamedValue.isReported(contract)
+                    && UnnamedValue.fields(head.frame().names(), columns.ofField())
+                            .anyMatch(columns.unknown()::contains);
         }
     }
 
@@ -240,6 +248,10 @@ public final class TableFinder {
         RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
+        int[] unnamed = UnnamedValue.fields(frame.names(), columns.ofField())
+                .filter(field -> !sampled && !columns.unknown().contains(field))
+                .toArray();
+        List<UnnamedValue> unstored = new ArrayList<>();
         rows.read(row -> {
             lengths.add(row);
             if (!row.misquoted()
@@ -247,10 +259,14 @@ public final class TableFinder {
                     && (row.size() >= shape.width() || shape.fit(row).bad() == 0)) {
                 spellings.add(row);
                 added.add(row);
+                if (unstored.isEmpty()) {
+                    UnnamedValue.in(row, unnamed).ifPresent(unstored::add);
+                }
             }
             return true;
         });
         added.report(decisions, sampled);
+        unstored.forEach(value -> value.report(contract, decisions));
         char delimiter = head.syntax().delimiter();
         boolean prefersPoint =
                 delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.');

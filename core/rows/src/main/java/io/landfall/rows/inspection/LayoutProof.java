@@ -1,6 +1,5 @@
 package io.landfall.rows.inspection;
 
-import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.Total;
@@ -15,7 +14,6 @@ import io.landfall.rows.validation.RowScreen;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Decides, batch by batch, whether the rows of one file prove the layout that its contract declares, or that its ends gave. Use it for one pass only. */
 public final class LayoutProof {
@@ -27,7 +25,6 @@ public final class LayoutProof {
     private final boolean isCharsetProven;
     private final boolean isSampled;
     private final Optional<Total> total;
-    private final int[] unusedFields;
     private Findings seen = Findings.NONE;
     private Optional<ValidRows> valid = Optional.empty();
 
@@ -37,12 +34,6 @@ public final class LayoutProof {
         this.isSampled =
                 file.layout().filter(layout -> layout.tables().get(0).sampled()).isPresent();
         this.total = file.layout().flatMap(layout -> layout.tables().get(0).total());
-        int[] columnOfField = file.layout()
-                .map(layout -> layout.tables().get(0).fields().columnOfField())
-                .orElse(new int[0]);
-        this.unusedFields = IntStream.range(0, columnOfField.length)
-                .filter(field -> columnOfField[field] < 0)
-                .toArray();
         this.rows = last.firstRow() + last.rows() - 1;
         this.isText = contract.format() == FileFormat.CSV;
         // A header in ASCII does not prove a charset of one byte a character.
@@ -82,34 +73,16 @@ public final class LayoutProof {
                 && screen.isPlain(batch, typed)
                 && !contradictsPath(batch, typed)
                 && (!isSampled || agreesWithEnds(typed, batch.firstRow() + batch.rows() > rows))
-                && (!isSampled || IntStream.range(0, batch.rows()).allMatch(row -> areUnusedFieldsEmpty(batch, row)))
                 && !(isText && batch.firstRow() == 1 && FirstRows.haveValuesWrittenOnce(batch))
                 && !(isText && valid.get().raiseDoubt(typed, batch.firstRow() + batch.rows() > rows));
-    }
-
-    /** What a value in a field without a column means is left to the search. So are quotes and escapes, which may hide a delimiter. */
-    private boolean areUnusedFieldsEmpty(SliceBatch batch, int row) {
-        CsvDialect dialect = batch.context().dialect();
-        byte[] data = batch.data();
-        int at = batch.recordStart(row);
-        int end = at + batch.recordLength(row);
-        int field = 0;
-        for (int unused : unusedFields) {
-            for (; field < unused && at < end && data[at] != dialect.quote() && data[at] != dialect.escape(); at++) {
-                field += data[at] == dialect.delimiter() ? 1 : 0;
-            }
-            if (field < unused || (at < end && data[at] != dialect.delimiter())) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Each figure of a total must be the sum of its column. What a rejected row means for it, and a row of another length, are left to the search. */
     private boolean agreesWithEnds(TypedBatch typed, boolean isLast) {
         Findings ofBatch = typed.findings();
-        seen = seen.plus(new Findings(ofBatch.sums(), ofBatch.doubt()));
+        seen = seen.plus(new Findings(ofBatch.sums(), ofBatch.doubt(), ofBatch.unnamed()));
         return seen.doubt().isEmpty()
+                && seen.unnamed().isEmpty()
                 && typed.rejected().stream()
                         .allMatch(row -> total.isEmpty() && !row.column().isEmpty())
                 && (!isLast || total.stream().allMatch(seen::addUpTo));

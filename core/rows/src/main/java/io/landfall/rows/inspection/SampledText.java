@@ -163,6 +163,7 @@ final class SampledText {
                 contract.csv().charset().equals(CsvDialect.FIND_CHARSET) && EightBytes.areAscii(head, 0, head.length);
         return found.text().isUnchanged()
                         && !isCharsetOpen
+                        && !matched.reportsUnnamedColumn(contract)
                         && found.frame().below().size() > MIN_HEAD_ROWS
                 ? Optional.of(
                         new Begun(matched, found.text().scanner(found.frame().bodyLine(), rangeBytes)))

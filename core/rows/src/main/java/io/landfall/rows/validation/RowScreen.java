@@ -181,13 +181,17 @@ public final class RowScreen {
     /** The first line that may be stored wrongly, or is rejected only for want of a layout. */
     Optional<Findings.Doubt> contradiction(SliceBatch batch, TypedBatch typed) {
         for (RejectedRow row : typed.rejected()) {
-            if (isReadable(row) || isLabelled(row) || (row.faults().size() > 1 && hasNoDigit(row))) {
+            if (isReadable(row)
+                    || isLabelled(row)
+                    || repeatsHeader(row)
+                    || (row.faults().size() > 1 && hasNoDigit(row))) {
                 return Optional.of(new Findings.Doubt(row.line(), UntrustedText.line(row.raw(), MAX_SHOWN)));
             }
         }
         // Where a row has several identifying cells, a total lacks some.
         int row = firstOddText(batch, typed, true, identifying.length <= 2 ? all(typed) : incomplete(typed));
         row = row < 0 ? firstOfUntyped(batch, typed) : row;
+        row = row < 0 ? firstBlank(batch, typed) : row;
         return row < 0
                 ? Optional.empty()
                 : Optional.of(new Findings.Doubt(
@@ -197,6 +201,29 @@ public final class RowScreen {
                                 batch.recordStart(row),
                                 Math.min(MAX_SHOWN, batch.recordLength(row)),
                                 charset)));
+    }
+
+    private boolean repeatsHeader(RejectedRow row) {
+        Column column = byName.get(row.column());
+        return column != null && Row.trimmed(row.value()).equalsIgnoreCase(column.source());
+    }
+
+    /** The first stored row with only delimiters, quotes and spaces. For most rows, only the first byte is read. */
+    private int firstBlank(SliceBatch batch, TypedBatch typed) {
+        char quote = batch.context().dialect().quote();
+        byte[] data = batch.data();
+        for (int n = 0; n < typed.selected(); n++) {
+            int row = typed.selectedRow(n);
+            int at = batch.recordStart(row);
+            int end = at + batch.recordLength(row);
+            while (at < end && (data[at] == delimiter || data[at] == quote || data[at] == ' ' || data[at] == '\t')) {
+                at++;
+            }
+            if (at == end) {
+                return row;
+            }
+        }
+        return -1;
     }
 
     /** The first stored row with a value in a column that has no type yet. */

@@ -94,11 +94,21 @@ public final class Validation {
                 UnstoredAmounts.in(batch, typed, current.validator().cells());
         Map<Integer, Findings.Rounded> rounded = LostDigits.in(batch, typed);
         if (!replaced.isEmpty() || !zeros.isEmpty() || unstored.isPresent() || !rounded.isEmpty()) {
-            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored, Optional.empty(), rounded));
+            typed.found(new Findings(
+                    Map.of(),
+                    Optional.empty(),
+                    replaced,
+                    zeros,
+                    unstored,
+                    Optional.empty(),
+                    rounded,
+                    Optional.empty()));
         }
         current.screen()
-                .ifPresent(screen ->
-                        typed.found(new Findings(BatchSums.of(batch, typed), screen.contradiction(batch, typed))));
+                .ifPresent(screen -> typed.found(new Findings(
+                        BatchSums.of(batch, typed),
+                        screen.contradiction(batch, typed),
+                        new UnnamedFields(batch.context()).firstValue(batch))));
         shared.audit().ifPresent(audit -> typed.found(Findings.NONE.with(audit.of(batch, typed))));
         return typed;
     }
