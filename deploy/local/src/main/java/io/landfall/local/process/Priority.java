@@ -6,8 +6,8 @@ import java.util.List;
 /** The share of the processor that a process gets while others need it too. Each may use all time that is free. */
 public enum Priority {
     NORMAL(0),
-    /** About a tenth of a normal share. */
-    LOW(10),
+    /** About a third of a normal share. With much less, a process hardly advances while several others are busy. */
+    LOW(5),
     LOWEST(19);
 
     private final int niceness;

@@ -54,7 +54,7 @@ class ProcessTableTest {
         table.awaitReady(spec, started);
 
         assertThat(niceness(started.pid()))
-                .isEqualTo(Math.min(19, niceness(ProcessHandle.current().pid()) + 10));
+                .isEqualTo(Math.min(19, niceness(ProcessHandle.current().pid()) + 5));
     }
 
     /** Field 19 of proc_pid_stat(5). */
