@@ -42,14 +42,14 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <surefire.jvm.options />
     <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
     <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dlandfall.archives.skip=true</test.process.options>
     <!-- Without nodelay, each reply of a stub waits 40 ms for an ACK. Java reads it once, at the first server. -->
-    <test.jit.options>${test.process.options} -XX:+UseParallelGC -XX:MetaspaceSize=256m -Dsun.net.httpserver.nodelay=true</test.jit.options>
+    <test.jit.options>${test.process.options} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseParallelGC -XX:MetaspaceSize=256m -Dsun.net.httpserver.nodelay=true</test.jit.options>
     <!-- Tests with this tag only run with -Plong. ./landfall test also leaves out "heavy" (decision 046). -->
     <excludedGroups>long</excludedGroups>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
@@ -72,11 +72,11 @@
     <avro.version>1.12.2</avro.version>
     <json2avro.version>0.3.0</json2avro.version>
     <apicurio.version>2.6.13.Final</apicurio.version>
-    <icu4j.version>78.3</icu4j.version>
+    <icu4j.version>79.1</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <tabulator.version>6.3.1</tabulator.version>
+    <tabulator.version>6.7.1</tabulator.version>
     <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -92,16 +92,16 @@
     <httpclient.version>5.7</httpclient.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <flyway.version>13.15.0</flyway.version>
     <postgresql.version>42.7.15</postgresql.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <spring-security.version>6.5.11</spring-security.version>
+    <spring-security.version>7.2.1</spring-security.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <commons-logging.version>1.3.5</commons-logging.version>
+    <commons-logging.version>1.4.0</commons-logging.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <sods.version>1.8.0</sods.version>
-    <poi.version>5.5.1</poi.version>
+    <sods.version>1.8.3</sods.version>
+    <poi.version>6.0.1</poi.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <jmh.version>1.37</jmh.version>
     <async-profiler.version>4.6</async-profiler.version>
@@ -113,18 +113,19 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <!-- Another major version can't open the data that released ones have stored. -->
     <postgres-binaries.version>18.7.0</postgres-binaries.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <xz.version>1.13</xz.version>
-    <jazzer.version>0.27.0</jazzer.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <selenium.version>4.55.0</selenium.version>
-    <axe.version>4.11.1</axe.version>
+    <axe.version>4.14.1</axe.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
   </properties>
 
   <dependencyManagement>
@@ -703,42 +704,42 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -747,7 +748,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
             <systemPropertyVariables>
@@ -767,7 +768,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -776,7 +777,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -809,6 +810,30 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.6.2</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>require-tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- A jar of an earlier version must not stay beside the new one. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

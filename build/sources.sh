@@ -3,25 +3,13 @@
 built="$root/target/landfall-built"
 build_log="$root/target/landfall-build.log"
 
-install_hint() {
-  if [ "$(uname -s)" = Darwin ]; then
-    echo "  brew install openjdk@17 maven"
-  elif command -v dnf >/dev/null 2>&1; then
-    echo "  sudo dnf install -y java-17-openjdk-devel maven"
-  elif command -v pacman >/dev/null 2>&1; then
-    echo "  sudo pacman -S --noconfirm jdk17-openjdk maven"
-  else
-    echo "  sudo apt-get install -y openjdk-17-jdk-headless maven"
-  fi
-}
-
 check_maven() {
-  [ -x "${JAVA_HOME:-}/bin/javac" ] || command -v javac >/dev/null || fail "Building needs a JDK, with javac. This installs one:" "$(install_hint)"
-  command -v mvn >/dev/null 2>&1 || fail "Landfall needs Maven 3.8.7 or later, and there is none. This installs it:" "$(install_hint)"
-  local version
+  local version remedy="Get it from https://maven.apache.org, and put its bin on PATH."
+  [ -x "${JAVA_HOME:-}/bin/javac" ] || command -v javac >/dev/null || fail "Building needs a JDK 25, with javac. Install one, and set JAVA_HOME."
+  command -v mvn >/dev/null 2>&1 || fail "Landfall needs Maven 3.10 or later, and there is none. $remedy"
   version="$(mvn -v 2>/dev/null | sed 's/\x1b\[[0-9;]*m//g' | sed -n 's/^Apache Maven \([0-9.]*\).*/\1/p')"
-  if [ "$(printf '%s\n' 3.8.7 "${version:-0}" | sort -V | head -n 1)" != 3.8.7 ]; then
-    fail "Landfall needs Maven 3.8.7 or later; mvn is ${version:-of an unknown version}. This installs one:" "$(install_hint)"
+  if [ "$(printf '%s\n' 3.10 "${version:-0}" | sort -V | head -n 1)" != 3.10 ]; then
+    fail "Landfall needs Maven 3.10 or later; mvn is ${version:-of an unknown version}. $remedy"
   fi
 }
 

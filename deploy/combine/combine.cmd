@@ -38,20 +38,20 @@ set "dropped_result=%dropped_folder% (%number%).xlsx"
 goto name
 
 :java
-rem Java before 17 refuses this option.
+rem Java before 25 refuses this option.
 set "java=%JAVA_HOME%\bin\java.exe"
 if not defined JAVA_HOME set "java=java.exe"
-"%java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+"%java%" -XX:+UseCompactObjectHeaders -version >nul 2>&1
 if "%errorlevel%"=="0" goto run
 set "java=java.exe"
-"%java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+"%java%" -XX:+UseCompactObjectHeaders -version >nul 2>&1
 if "%errorlevel%"=="0" goto run
-echo Landfall needs Java 17 or later, and found none in JAVA_HOME or PATH.
+echo Landfall needs Java 25 or later, and found none in JAVA_HOME or PATH.
 echo Install one, such as Eclipse Temurin, and drop the folder again.
 goto end
 
 :run
-"%java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -jar landfall-combine.jar
+"%java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --sun-misc-unsafe-memory-access=allow -jar landfall-combine.jar
 set "code=%errorlevel%"
 goto end
 

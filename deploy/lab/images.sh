@@ -10,11 +10,25 @@ stand_ins() { # stand_ins HOST
   jre_files
   wait $! || fail "no files of PostgreSQL and nginx"
   import "$1" jre jre:17 'ENV PATH=/usr/local/bin:/usr/bin:/bin LANG=C.UTF-8'
+  with_own_java "$1"
   import "$1" services services 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin:/bin LANG=C.UTF-8' \
     'ENTRYPOINT ["/usr/local/bin/docker-entrypoint.sh"]'
   derive "$1" services prometheus 'USER 65534' 'ENTRYPOINT ["/usr/bin/prometheus"]'
   derive "$1" services node-exporter 'USER 65534' 'ENTRYPOINT ["/usr/bin/prometheus-node-exporter"]'
   derive "$1" jre:17 rclone 'RUN cp /usr/bin/rclone /usr/local/bin/' 'ENTRYPOINT ["rclone"]'
+}
+
+# Debian 12 has only Java 17, which earlier releases get. This release gets the Java of this machine.
+with_own_java() { # with_own_java HOST
+  local java context=$lab/java
+  ! has_image "$1" jre:25 || return 0
+  java=$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")
+  mkdir -p "$context/java"
+  cp -RL "${java%/bin/java}"/{bin,conf,lib,release} "$context/java"
+  rm -f "$context/java/lib/src.zip"
+  printf '%s\n' "FROM $hub/jre:17" 'COPY java /opt/java' 'ENV PATH=/opt/java/bin:$PATH' >"$context/Dockerfile"
+  tar -C "$context" -c . | engine "$1" build -q --network none -t "$hub/jre:25" - >/dev/null
+  rm -rf "$context"
 }
 
 has_image() { engine "$1" image inspect "$hub/$2" >/dev/null 2>&1; }

@@ -1,5 +1,5 @@
-# What all images of Landfall have in common: a Java 17 runtime with bash and curl, a user, and how logs are written.
-ARG JRE_IMAGE=eclipse-temurin:17-jre
+# What all images of Landfall have in common: a Java 25 runtime with bash and curl, a user, and how logs are written.
+ARG JRE_IMAGE=eclipse-temurin:25-jre
 FROM ${JRE_IMAGE}
 USER 0
 # Times are fixed, so that two builds give the same layer.

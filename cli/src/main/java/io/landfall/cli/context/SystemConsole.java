@@ -12,9 +12,8 @@ public final class SystemConsole {
     private SystemConsole() {}
 
     /** Also sets the properties that {@code ./landfall} would pass. Files, pipes and JSON get UTF-8. */
-    @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 have a console for pipes, but not that of java.base
+    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal
     public static Terminal open(boolean printsJson) {
-        System.setProperty("jdk.console", "java.base");
         System.setProperty("landfall.interactive", String.valueOf(System.console() != null));
         System.setProperty("landfall.tty", String.valueOf(System.console() != null && !Windows.IS_HOST));
         Terminal utf8 = Terminal.ofThisProcess(System.getenv());
@@ -22,9 +21,9 @@ public final class SystemConsole {
         return Windows.IS_HOST ? new Terminal(out, recoded(utf8.err(), charset("stderr")), false, false) : utf8;
     }
 
-    /** Of {@code stdout}, which the keyboard shares, or {@code stderr}. For a pipe, Java 17 names none, and 19 the native one. */
+    /** Of {@code stdout}, which the keyboard shares, or {@code stderr}. For a pipe, Java names the native one. */
     public static Charset charset(String stream) {
-        String name = System.getProperty(stream + ".encoding", System.getProperty("sun." + stream + ".encoding"));
+        String name = System.getProperty(stream + ".encoding");
         boolean isConsole = Windows.IS_HOST
                 && name != null
                 && (Boolean.getBoolean("landfall.interactive") || !name.equals(System.getProperty("native.encoding")));

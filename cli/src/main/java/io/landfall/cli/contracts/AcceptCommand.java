@@ -81,7 +81,7 @@ public final class AcceptCommand implements Callable<Integer> {
     }
 
     /** Each answer is a command of its own, since the next question may depend on it. */
-    @SuppressWarnings("SystemConsoleNull") // it is null on Java 17
+    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal
     private CommandResult accept(Installation installation, String dataset) throws IOException, InterruptedException {
         Console console = System.console();
         if (console == null || !context.terminal().isLive() || answer.hasId()) {

@@ -60,7 +60,7 @@ public final class XmlPartReader implements Closeable {
         // These limits count each &amp; too, and there are no other entities.
         factory.setProperty("jdk.xml.totalEntitySizeLimit", "0");
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
-        // The limit of Java 17; that of Java 25 is 200.
+        // Java's default is 200, but earlier releases read up to this many.
         factory.setProperty("jdk.xml.elementAttributeLimit", "10000");
         factory.setXMLResolver((publicId, systemId, base, name) -> InputStream.nullInputStream());
         try {

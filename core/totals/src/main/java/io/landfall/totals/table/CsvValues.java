@@ -1,6 +1,5 @@
 package io.landfall.totals.table;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -39,7 +38,7 @@ final class CsvValues {
         if (!Double.isFinite(value)) {
             return Double.isNaN(value) ? "nan" : value > 0 ? "inf" : "-inf";
         }
-        String shortest = NumberOutput.toString(value, true); // that of Java 17 may have more digits
+        String shortest = Double.toString(value);
         if (shortest.indexOf('E') < 0) {
             return shortest;
         }

@@ -18,12 +18,10 @@ final class MachineChecks {
     private MachineChecks() {}
 
     static Diagnosis java(Runtime.Version version) {
-        return version.feature() == 17
+        return version.feature() == 25
                 ? Diagnosis.ok("Java", version.toString())
                 : Diagnosis.warning(
-                        "Java",
-                        version
-                                + ", but HDFS's servers support only Java 17; install openjdk-17-jre-headless, and set JAVA_HOME");
+                        "Java", version + ", but Landfall is tested only with Java 25; set JAVA_HOME to that");
     }
 
     static Diagnosis memory(long bytes) {

@@ -101,6 +101,8 @@ final class ProcessDefaults {
                 .jvm(EXTRA)
                 .jvm(
                         "-XX:+ExitOnOutOfMemoryError",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
                         "-Dfile.encoding=UTF-8",
                         "-Djava.awt.headless=true",
                         "-Djava.io.tmpdir=" + ProcessSpec.temporary(folder(name)),

@@ -23,8 +23,8 @@ class DoctorTest {
     private Path root;
 
     @Test
-    void warnsOfEveryJavaBut17() {
-        assertThat(Stream.of("17.0.15", "21.0.7", "25"))
+    void warnsOfEveryJavaBut25() {
+        assertThat(Stream.of("25.0.3", "26.0.1", "29"))
                 .extracting(version ->
                         MachineChecks.java(Runtime.Version.parse(version)).level())
                 .containsExactly(Diagnosis.Level.OK, Diagnosis.Level.WARNING, Diagnosis.Level.WARNING);

@@ -9,7 +9,6 @@ final class SparkJvm {
                     Stream.of(
                             "-XX:+IgnoreUnrecognizedVMOptions",
                             "--add-modules=jdk.incubator.vector",
-                            "-Djdk.reflect.useDirectMethodHandle=false",
                             "-Dio.netty.tryReflectionSetAccessible=true",
                             "--add-opens=java.security.jgss/sun.security.krb5=ALL-UNNAMED"),
                     Stream.of(
@@ -25,7 +24,6 @@ final class SparkJvm {
                                     "jdk.internal.ref",
                                     "sun.nio.ch",
                                     "sun.nio.cs",
-                                    "sun.security.action",
                                     "sun.util.calendar")
                             .map(name -> "--add-opens=java.base/" + name + "=ALL-UNNAMED"))
             .toList();
