@@ -124,8 +124,8 @@ build_if_stale() {
 }
 
 # Cassandra and the schema registry are only on machines where somebody asked for them.
-fetch_for_examples() { # process, what it is
-  [ ! -d "$root/deploy/$1/target/lib" ] || return 0
+fetch_for_examples() { # process, what it is, optionally a pattern of a further file that it needs in target
+  if [ -d "$root/deploy/$1/target/lib" ] && compgen -G "$root/deploy/$1/target/${3:-lib}" >/dev/null; then return 0; fi
   check_maven
   echo "Fetching $2, only this time."
   (cd "$root" && mvn -B -q -Dquick -Dstyle.color=never -Pexamples -pl "deploy/$1" package)
@@ -169,7 +169,7 @@ prepare() {
     *' --help' | *' -h') is_built || first_build "$@" ;;
     'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '* | 'batch '* | 'no-loss '*)
       build_if_stale
-      case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" ;; esac
+      case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" 'landfall-*.jar' ;; esac
       case " $* " in *" registry "*) fetch_for_examples registry "a schema registry: about 140 MB" ;; esac
       ;;
     *) is_built || first_build "$@" ;;

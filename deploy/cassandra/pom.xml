@@ -10,8 +10,7 @@
   </parent>
 
   <artifactId>landfall-cassandra</artifactId>
-  <packaging>pom</packaging>
-  <description>Lays out the jars of a Cassandra for one machine, which examples and tests use. Built with -Pexamples only.</description>
+  <description>Lays out the jars of a Cassandra for one machine, which examples and tests use, and replaces its one class that needs a security manager. Built with -Pexamples only.</description>
 
   <properties>
     <lib.skip>false</lib.skip>

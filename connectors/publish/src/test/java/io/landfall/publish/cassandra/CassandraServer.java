@@ -46,7 +46,7 @@ final class CassandraServer implements AutoCloseable {
                         "-Dcassandra.ring_delay_ms=100",
                         "-Dcassandra-foreground=yes",
                         "-cp",
-                        LIB + "/*",
+                        HOME + "/target/*:" + LIB + "/*",
                         "org.apache.cassandra.service.CassandraDaemon")
                 .redirectErrorStream(true)
                 .start();

@@ -19,6 +19,11 @@ public record CassandraNode(Path home, Path data, int port, int storagePort) {
     /** What runs. */
     public static final String MAIN = "org.apache.cassandra.service.CassandraDaemon";
 
+    /** Folder of the jar that lets Cassandra start without a security manager. It precedes {@link #lib} on the class path. */
+    public Path patch() {
+        return home.resolve("target");
+    }
+
     public Path lib() {
         return home.resolve("target/lib");
     }

@@ -165,6 +165,7 @@ final class StorageProcesses {
                 port.port(),
                 settings.port(Setting.PORT_CASSANDRA_STORAGE).port());
         return defaults.process("cassandra", "Cassandra")
+                .jars(node.patch())
                 .jars(node.lib())
                 .main(CassandraNode.MAIN)
                 .jvm(ProcessDefaults.SMALL)
