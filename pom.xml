@@ -71,6 +71,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <avro.version>1.12.2</avro.version>
     <json2avro.version>0.3.0</json2avro.version>
+    <!-- 3.x refuses to start on the database of 2.x, which Landfall 1.3 has written. -->
     <apicurio.version>2.6.13.Final</apicurio.version>
     <icu4j.version>79.1</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
