@@ -86,7 +86,8 @@
     <telegrambots.version>10.2.0</telegrambots.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <jackson.version>2.23.1</jackson.version>
-    <json-schema.version>1.5.9</json-schema.version>
+    <!-- 3.x needs Jackson 3; Flink and Spark use Jackson 2. -->
+    <json-schema.version>2.0.8</json-schema.version>
     <re2j.version>1.9</re2j.version>
     <cassandra.version>5.0.9</cassandra.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>

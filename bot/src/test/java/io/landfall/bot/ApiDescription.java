@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -50,7 +50,7 @@ record ApiDescription(JsonNode root) {
         assertThat(content.fieldNames()).toIterable().as(answer.toString()).contains(type);
         if (content.path(type).has("schema")) {
             ObjectNode schema = resolved(content.path(type).path("schema")).deepCopy();
-            assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+            assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                             .getSchema(schema.put("additionalProperties", false))
                             .validate(Json.mapper().readTree(answer.body())))
                     .isEmpty();

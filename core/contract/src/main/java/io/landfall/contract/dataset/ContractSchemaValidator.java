@@ -2,40 +2,40 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.path.PathType;
+import com.networknt.schema.regex.RegularExpression;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Validates a document against the JSON Schema of the supported part of the standard. */
 final class ContractSchemaValidator {
-    private static final JsonSchema SCHEMA = load();
+    private static final Schema SCHEMA = load();
 
     private ContractSchemaValidator() {}
 
     /** Reports every violation. */
     static void check(ContractDocument document, ContractProblems problems) {
-        for (ValidationMessage message : SCHEMA.validate(document.root())) {
-            report(document, problems, message);
-        }
+        // A list with several repeated items gives the same error several times.
+        SCHEMA.validate(document.root()).stream().distinct().forEach(error -> report(document, problems, error));
     }
 
-    private static void report(ContractDocument document, ContractProblems problems, ValidationMessage message) {
-        JsonPointer pointer = JsonPointer.compile(message.getInstanceLocation().toString());
-        JsonNode rule = ruleOf(message);
-        switch (message.getType()) {
-            case "required" -> problems.missing(pointer, message.getProperty(), "is missing" + right(rule, message));
+    private static void report(ContractDocument document, ContractProblems problems, com.networknt.schema.Error error) {
+        JsonPointer pointer = JsonPointer.compile(error.getInstanceLocation().toString());
+        JsonNode rule = ruleOf(error);
+        switch (error.getKeyword()) {
+            case "required" -> problems.missing(pointer, error.getProperty(), "is missing" + right(rule, error));
             case "additionalProperties" ->
-                problems.key(pointer.appendProperty(message.getProperty()), unknownKey(rule, message.getProperty()));
-            case "type" -> problems.value(pointer, wrongType(document.at(pointer), message));
+                problems.key(pointer.appendProperty(error.getProperty()), unknownKey(rule, error.getProperty()));
+            case "type" -> problems.value(pointer, wrongType(document.at(pointer), error));
             case "not" -> problems.key(pointer, comment(rule, "is not supported; leave it out"));
-            default -> problems.value(pointer, wrongValue(document, pointer, rule, message));
+            default -> problems.value(pointer, wrongValue(document, pointer, rule, error));
         }
     }
 
@@ -45,8 +45,8 @@ final class ContractSchemaValidator {
         return "is not a key that Landfall supports here" + NearestName.hint(key, known);
     }
 
-    private static String right(JsonNode rule, ValidationMessage message) {
-        JsonNode property = rule.path("properties").path(message.getProperty());
+    private static String right(JsonNode rule, com.networknt.schema.Error error) {
+        JsonNode property = rule.path("properties").path(error.getProperty());
         String words = property.has("const")
                 ? "must be " + property.get("const").asText()
                 : comment(property, property.path("description").asText());
@@ -54,8 +54,8 @@ final class ContractSchemaValidator {
         return right.isEmpty() ? "" : "; " + right;
     }
 
-    private static String wrongType(JsonNode node, ValidationMessage message) {
-        JsonNode type = message.getSchemaNode();
+    private static String wrongType(JsonNode node, com.networknt.schema.Error error) {
+        JsonNode type = error.getSchemaNode();
         String wanted = type.isArray()
                 ? StreamSupport.stream(type.spliterator(), false)
                         .map(each -> word(each.asText()))
@@ -66,19 +66,19 @@ final class ContractSchemaValidator {
     }
 
     private static String wrongValue(
-            ContractDocument document, JsonPointer pointer, JsonNode rule, ValidationMessage message) {
+            ContractDocument document, JsonPointer pointer, JsonNode rule, com.networknt.schema.Error error) {
         String value = document.scalar(pointer)
                 .map(text -> MessageExcerpt.quoted(text) + " ")
                 .orElse("");
-        JsonNode allowed = rule.path(message.getType());
-        String words = switch (message.getType()) {
+        JsonNode allowed = rule.path(error.getKeyword());
+        String words = switch (error.getKeyword()) {
             case "const" -> "must be " + allowed.asText();
             case "enum" ->
                 "must be one of "
                         + StreamSupport.stream(allowed.spliterator(), false)
                                 .map(JsonNode::asText)
                                 .collect(Collectors.joining(", "));
-            default -> MessageExcerpt.of(message.getError());
+            default -> MessageExcerpt.of(error.getMessage());
         };
         return value + comment(rule, words);
     }
@@ -111,14 +111,26 @@ final class ContractSchemaValidator {
     }
 
     /** The schema object whose keyword was violated. */
-    private static JsonNode ruleOf(ValidationMessage message) {
-        String fragment = message.getSchemaLocation().getFragment().toString();
+    private static JsonNode ruleOf(com.networknt.schema.Error error) {
+        String fragment = error.getSchemaLocation().getFragment().toString();
         return SCHEMA.getSchemaNode().at(JsonPointer.compile(fragment).head());
     }
 
-    private static JsonSchema load() {
-        SchemaValidatorsConfig config =
-                SchemaValidatorsConfig.builder().pathType(PathType.JSON_POINTER).build();
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ContractKeys.schema(), config);
+    /**
+     * In Java's patterns, {@code $} also matches before a final line break, which a block scalar of YAML has. Released
+     * versions accept such values, and the library's own matcher would refuse them.
+     */
+    private static RegularExpression pattern(String regex) {
+        return Pattern.compile(regex).asPredicate()::test;
+    }
+
+    private static Schema load() {
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder()
+                .pathType(PathType.JSON_POINTER)
+                .regularExpressionFactory(ContractSchemaValidator::pattern)
+                .build();
+        return SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_2020_12, registry -> registry.schemaRegistryConfig(config))
+                .getSchema(ContractKeys.schema());
     }
 }

@@ -243,6 +243,21 @@ class ContractProblemsTest {
     }
 
     @Test
+    void acceptsTheFinalLineBreakOfABlockScalar() {
+        assertThat(problems(with("name: Boiler room", "name: >\n  Boiler room")))
+                .isEmpty();
+        assertThat(problems(with("version: '1.2'", "version: |\n  1.2"))).isEmpty();
+    }
+
+    @Test
+    void reportsTheRepeatedItemsOfAListOnce() {
+        assertThat(problems(with("[xlsx, csv]", "[csv, csv, csv]")))
+                .singleElement()
+                .asString()
+                .contains("files");
+    }
+
+    @Test
     void reportsNothingAboutARightContract() {
         assertThat(problems(TestContracts.COMPLETE)).isEmpty();
     }

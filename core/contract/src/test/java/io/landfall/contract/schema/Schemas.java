@@ -1,11 +1,11 @@
 package io.landfall.contract.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,14 +13,15 @@ import java.util.stream.Collectors;
 /** The published JSON Schemas, as a reader of the events would use them. */
 final class Schemas {
     private static final String FOLDER = "classpath:io/landfall/contract/schema/";
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
-    private static final SchemaValidatorsConfig CONFIG =
-            SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
+    private static final SchemaRegistryConfig CONFIG =
+            SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build();
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_2020_12, registry -> registry.schemaRegistryConfig(CONFIG));
 
     private Schemas() {}
 
-    static JsonSchema of(String path) {
-        return FACTORY.getSchema(SchemaLocation.of(FOLDER + path), CONFIG);
+    static Schema of(String path) {
+        return REGISTRY.getSchema(SchemaLocation.of(FOLDER + path));
     }
 
     /** What a document breaks. */
