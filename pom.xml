@@ -81,8 +81,7 @@
     <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <!-- 2.1.19 offers STARTTLS with a certificate that the bot rightly refuses. -->
-    <greenmail.version>2.1.8</greenmail.version>
+    <greenmail.version>2.1.19</greenmail.version>
     <telegrambots.version>10.2.0</telegrambots.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <jackson.version>2.23.1</jackson.version>

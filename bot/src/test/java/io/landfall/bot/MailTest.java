@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MailTest {
     private static final String HELLO = "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824";
 
-    private final GreenMail server = new GreenMail(ServerSetup.SMTP.dynamicPort());
+    private final GreenMail server =
+            new GreenMail(ServerSetup.SMTP.dynamicPort().startTlsEnabled(false));
 
     @TempDir
     private Path folder;

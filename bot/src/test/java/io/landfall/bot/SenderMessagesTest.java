@@ -46,7 +46,7 @@ import org.telegram.telegrambots.meta.api.objects.Update;
 class SenderMessagesTest {
     private static final long NORTH = 2002;
 
-    private final GreenMail smtp = new GreenMail(ServerSetup.SMTP.dynamicPort());
+    private final GreenMail smtp = new GreenMail(ServerSetup.SMTP.dynamicPort().startTlsEnabled(false));
     private final List<StageEvent> taken = new ArrayList<>();
 
     @TempDir

@@ -44,7 +44,7 @@ class SmtpFailureTest {
 
     @Test
     void blamesTheAccountForAWrongPassword() throws Exception {
-        GreenMail server = new GreenMail(ServerSetup.SMTP.dynamicPort());
+        GreenMail server = new GreenMail(ServerSetup.SMTP.dynamicPort().startTlsEnabled(false));
         server.start();
         server.setUser("landfall", "right");
         try (Transport transport = Session.getInstance(new Properties()).getTransport("smtp")) {

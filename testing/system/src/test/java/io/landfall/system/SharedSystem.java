@@ -31,7 +31,7 @@ public final class SharedSystem implements AutoCloseable {
 
     private final Path folder;
     private final ChatServer telegram;
-    private final GreenMail mail = new GreenMail(ServerSetup.SMTP.dynamicPort());
+    private final GreenMail mail = new GreenMail(ServerSetup.SMTP.dynamicPort().startTlsEnabled(false));
     private final LocalCluster cluster;
     private @Nullable Said demo;
 
