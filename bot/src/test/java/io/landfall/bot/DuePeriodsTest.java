@@ -8,34 +8,34 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Today is 1 March 2026. */
 class DuePeriodsTest {
-    private static final String FORM = """
-        apiVersion: v3.1.0
-        kind: DataContract
-        id: climate-daily
-        version: 1.0.0
-        status: active
-        schema:
-          - name: rows
-            properties:
-              - {name: day, logicalType: date}
-              - {name: amount, logicalType: number}
-              - {name: item, logicalType: string}
-              - {name: office, logicalType: string, customProperties: [{property: landfall.fromTitle, value: Office}]}
-        customProperties:
-          - {property: landfall.reading, value: ask}
-          - {property: landfall.fixedForm, value: {by: [item], months: %d}}
-          - property: landfall.senders
-            value:
-              - {name: North, column: office, equalTo: North}
-              - {name: South, column: office, equalTo: South, until: 2025-11}
-              - {name: West, column: office, equalTo: West}
-        """;
 
     @TempDir
     private Path folder;
 
     private Offices offices(int months) throws Exception {
-        Offices offices = new Offices(folder, FORM.formatted(months));
+        String yaml = """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: climate-daily
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: day, logicalType: date}
+                      - {name: amount, logicalType: number}
+                      - {name: item, logicalType: string}
+                      - {name: office, logicalType: string, customProperties: [{property: landfall.fromTitle, value: Office}]}
+                customProperties:
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.fixedForm, value: {by: [item], months: %d}}
+                  - property: landfall.senders
+                    value:
+                      - {name: North, column: office, equalTo: North}
+                      - {name: South, column: office, equalTo: South, until: 2025-11}
+                      - {name: West, column: office, equalTo: West}
+                """.formatted(months);
+        Offices offices = new Offices(folder, yaml);
         offices.sql("alter table landfall.climate_daily add item text default 'Wages', add office text");
         return offices;
     }

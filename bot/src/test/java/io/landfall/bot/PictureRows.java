@@ -24,26 +24,6 @@ final class PictureRows {
     static final FileRef SALES = file("sales");
     static final FileRef SENSORS = file("sensors");
 
-    private static final String CONTRACT = """
-            {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active, schema: [{name: rows, properties: [%s]}]}
-            """;
-
-    /** The recording has 200 channels and ten rows a second. Its row 12,345 has a peak, and rows 1, 6,001 and 6,002 are rejected. */
-    private static final String ROWS = """
-            CREATE TABLE landfall.drive AS SELECT timestamp '2026-04-17 09:00' + i * interval '0.1 s' AS time,
-              CASE i WHEN 12345 THEN 99 WHEN 7 THEN 'NaN' WHEN 8 THEN NULL ELSE round(100 * sin(i / 500.0)) / 10 END AS c1, %s, 1 AS _file, i::bigint AS _row
-              FROM generate_series(1, 24003) AS i WHERE i NOT IN (1, 6001, 6002);
-            INSERT INTO landfall.rejects SELECT 'drive', 1, i, i + 3 FROM unnest(ARRAY[1, 6001, 6002]) AS i;
-            CREATE TABLE landfall.sales AS SELECT make_date(2026, month, n) AS day, '00' || n AS code, '<b>Клей ' || n || ' кг' AS product,
-              (CASE WHEN month < 3 THEN n * month * 10000.01 END)::numeric(12,2) AS amount,
-              CASE WHEN month = 3 THEN -n * 1000 END::bigint AS amount_bigint, CASE month WHEN 1 THEN 2 ELSE 9 END AS _file, n::bigint AS _row
-              FROM generate_series(1, 3) AS month, generate_series(1, 20) AS n;
-            CREATE TABLE landfall.sensors AS SELECT i / 2.0 AS t, sensor, length(sensor) + i %% 7 / 4.0 AS x, 3 AS _file, i::bigint AS _row
-              FROM generate_series(1, 200) AS i, unnest(ARRAY['<i>north', 'o''hare']) AS sensor WHERE i NOT BETWEEN 90 AND 140 OR i = 115;
-            INSERT INTO landfall.tables SELECT name, name, name FROM unnest(ARRAY['drive', 'sales', 'sensors']) AS name;
-            INSERT INTO landfall._columns VALUES ('sales', 'amount_bigint', 'amount');
-            """;
-
     private PictureRows() {}
 
     private static FileRef file(String dataset) {
@@ -68,7 +48,9 @@ final class PictureRows {
                         "sensors",
                         "{name: t, physicalName: 'Time, s', logicalType: number}, {name: sensor, logicalType: string}, {name: x, logicalType: number}")
                 .forEach((dataset, columns) -> {
-                    String yaml = CONTRACT.formatted(dataset, columns);
+                    String yaml = """
+                            {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active, schema: [{name: rows, properties: [%s]}]}
+                            """.formatted(dataset, columns);
                     String sha256 = ContractReader.read(
                                     dataset + ContractReader.SUFFIX, yaml.getBytes(StandardCharsets.UTF_8))
                             .sha256();
@@ -87,8 +69,23 @@ final class PictureRows {
                     Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name));
             database.change(transaction -> transaction.update(sql));
         }
+        // The recording has 200 channels and ten rows a second. Its row 12,345 has a peak, and rows 1, 6,001 and 6,002
+        // are rejected.
         database.change(transaction -> transaction.update(
-                ROWS.formatted(channels(2, "round(100 * (# * sin(i::float8 / 300 / #) + sin(i) / 3)) / 10 AS c#"))));
+                """
+                CREATE TABLE landfall.drive AS SELECT timestamp '2026-04-17 09:00' + i * interval '0.1 s' AS time,
+                  CASE i WHEN 12345 THEN 99 WHEN 7 THEN 'NaN' WHEN 8 THEN NULL ELSE round(100 * sin(i / 500.0)) / 10 END AS c1, %s, 1 AS _file, i::bigint AS _row
+                  FROM generate_series(1, 24003) AS i WHERE i NOT IN (1, 6001, 6002);
+                INSERT INTO landfall.rejects SELECT 'drive', 1, i, i + 3 FROM unnest(ARRAY[1, 6001, 6002]) AS i;
+                CREATE TABLE landfall.sales AS SELECT make_date(2026, month, n) AS day, '00' || n AS code, '<b>Клей ' || n || ' кг' AS product,
+                  (CASE WHEN month < 3 THEN n * month * 10000.01 END)::numeric(12,2) AS amount,
+                  CASE WHEN month = 3 THEN -n * 1000 END::bigint AS amount_bigint, CASE month WHEN 1 THEN 2 ELSE 9 END AS _file, n::bigint AS _row
+                  FROM generate_series(1, 3) AS month, generate_series(1, 20) AS n;
+                CREATE TABLE landfall.sensors AS SELECT i / 2.0 AS t, sensor, length(sensor) + i %% 7 / 4.0 AS x, 3 AS _file, i::bigint AS _row
+                  FROM generate_series(1, 200) AS i, unnest(ARRAY['<i>north', 'o''hare']) AS sensor WHERE i NOT BETWEEN 90 AND 140 OR i = 115;
+                INSERT INTO landfall.tables SELECT name, name, name FROM unnest(ARRAY['drive', 'sales', 'sensors']) AS name;
+                INSERT INTO landfall._columns VALUES ('sales', 'amount_bigint', 'amount');
+                """.formatted(channels(2, "round(100 * (# * sin(i::float8 / 300 / #) + sin(i) / 3)) / 10 AS c#"))));
         list(database, 1, RECORDING, 24_000);
         list(database, 2, SALES, 20);
     }

@@ -32,37 +32,6 @@ import java.util.stream.Stream;
 
 /** Runs of a test rig as the job and the publisher store them. Each has 600 rows, ten a second, and an oil reading in each tenth. */
 final class RigRuns {
-    private static final String CONTRACT = """
-            {apiVersion: v3.1.0, kind: DataContract, id: rig, name: '%s', version: 1.0.0, status: active,
-             customProperties: [
-               {property: landfall.report, value: {form: recording-summary, columns: {time: %s, phase: mode}, options: {plots: 'speed,oil'}}},
-               {property: landfall.limits, value: [{column: force, atMost: %s}, {column: oil, atMost: 95, seconds: 3, phase: hold}]}],
-             schema: [{name: rows, properties: [
-               {name: t, physicalName: Time, logicalType: number, customProperties: [{property: landfall.unit, value: ms}]},
-               {name: clock, logicalType: time}, {name: day, logicalType: date}, {name: mode, logicalType: string},
-               {name: epoch, logicalType: integer, customProperties: [{property: landfall.unit, value: ms since 1970}]},
-               {name: speed, physicalName: 'Speed (1/min)', logicalType: number},
-               {name: force, physicalName: Force, logicalType: number, customProperties: [{property: landfall.unit, value: %s}]},
-               {name: oil, physicalName: '<Oil>, °C', logicalType: number}]}]}
-            """;
-    private static final String TABLES = """
-            ALTER TABLE landfall.files DROP CONSTRAINT files_dataset_file_id_key;
-            CREATE TABLE landfall.rig (t float8, clock time, day date, mode text, epoch bigint, speed float8, force float8, oil float8,
-              _file integer, _row bigint);
-            CREATE TABLE landfall.rig_limits (%s, _file integer);
-            CREATE TABLE landfall.rig_exceedances (%s, _file integer);
-            INSERT INTO landfall.tables SELECT name, 'rig', name FROM unnest(ARRAY['rig', 'rig_limits', 'rig_exceedances']) AS name""";
-
-    /** The peak is in the rows 401 and 402, which follow midnight. Rows 251 to 260 have no phase. The table has the last row first. */
-    private static final String ROWS = """
-            INSERT INTO landfall.rig SELECT 1000 * %2$s + 100 * i, time '23:59:30' + i * interval '0.1 s', '2026-03-01',
-              CASE WHEN i < 150 THEN 'run-up' WHEN i BETWEEN 250 AND 259 THEN NULL WHEN i < 500 THEN 'hold' ELSE 'stop' END,
-              1772409570000 + 100 * i, least(i * 20, 3000, (599 - i) * 30),
-              CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 6 THEN -9999 WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
-              CASE WHEN i %% 10 = 0 THEN 60 + i / 20.0 END, %1$s, i + 1 FROM generate_series(599, 0, -1) AS i;
-            INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, NULL, NULL, %1$s),
-              (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, NULL, NULL, %1$s);
-            INSERT INTO landfall.rig_exceedances SELECT 1, 'force', 401, 402, 401, 40 + %2$s, 40.1 + %2$s, 40 + %2$s, %2$s, %1$s WHERE %2$s > %3$s""";
 
     private final NameNodeStub hdfs;
     private final LoneBot lone;
@@ -85,7 +54,13 @@ final class RigRuns {
             sql(Files.readString(
                     Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name)));
         }
-        sql(TABLES.formatted(ResultTable.LIMITS.columns(), ResultTable.EXCEEDANCES.columns())
+        sql("""
+                ALTER TABLE landfall.files DROP CONSTRAINT files_dataset_file_id_key;
+                CREATE TABLE landfall.rig (t float8, clock time, day date, mode text, epoch bigint, speed float8, force float8, oil float8,
+                  _file integer, _row bigint);
+                CREATE TABLE landfall.rig_limits (%s, _file integer);
+                CREATE TABLE landfall.rig_exceedances (%s, _file integer);
+                INSERT INTO landfall.tables SELECT name, 'rig', name FROM unnest(ARRAY['rig', 'rig_limits', 'rig_exceedances']) AS name""".formatted(ResultTable.LIMITS.columns(), ResultTable.EXCEEDANCES.columns())
                 .replace("STRING", "text")
                 .replace("DOUBLE", "float8"));
     }
@@ -96,7 +71,19 @@ final class RigRuns {
 
     /** Puts a contract in force, with a limit and a unit of the force. */
     void declare(String title, String time, int atMost, String unit, NamedFigure... figures) throws IOException {
-        String yaml = CONTRACT.formatted(title, time, atMost, unit).replace("{name: oil,", computed + "{name: oil,");
+        String yaml = """
+                {apiVersion: v3.1.0, kind: DataContract, id: rig, name: '%s', version: 1.0.0, status: active,
+                 customProperties: [
+                   {property: landfall.report, value: {form: recording-summary, columns: {time: %s, phase: mode}, options: {plots: 'speed,oil'}}},
+                   {property: landfall.limits, value: [{column: force, atMost: %s}, {column: oil, atMost: 95, seconds: 3, phase: hold}]}],
+                 schema: [{name: rows, properties: [
+                   {name: t, physicalName: Time, logicalType: number, customProperties: [{property: landfall.unit, value: ms}]},
+                   {name: clock, logicalType: time}, {name: day, logicalType: date}, {name: mode, logicalType: string},
+                   {name: epoch, logicalType: integer, customProperties: [{property: landfall.unit, value: ms since 1970}]},
+                   {name: speed, physicalName: 'Speed (1/min)', logicalType: number},
+                   {name: force, physicalName: Force, logicalType: number, customProperties: [{property: landfall.unit, value: %s}]},
+                   {name: oil, physicalName: '<Oil>, °C', logicalType: number}]}]}
+                """.formatted(title, time, atMost, unit).replace("{name: oil,", computed + "{name: oil,");
         if (figures.length > 0) {
             yaml = yaml.replace(
                     "{property: landfall.limits",
@@ -168,7 +155,17 @@ final class RigRuns {
                 ? new RunVerdict(Verdict.FAIL, 1, Message.text("Force"))
                 : new RunVerdict(Verdict.PASS, 0, Message.NONE);
         files++;
-        sql(ROWS.formatted(files, peak, limit, verdict.verdict().word()));
+        // The peak is in the rows 401 and 402, which follow midnight. Rows 251 to 260 have no phase. The table has the
+        // last row first.
+        sql("""
+                INSERT INTO landfall.rig SELECT 1000 * %2$s + 100 * i, time '23:59:30' + i * interval '0.1 s', '2026-03-01',
+                  CASE WHEN i < 150 THEN 'run-up' WHEN i BETWEEN 250 AND 259 THEN NULL WHEN i < 500 THEN 'hold' ELSE 'stop' END,
+                  1772409570000 + 100 * i, least(i * 20, 3000, (599 - i) * 30),
+                  CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 6 THEN -9999 WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
+                  CASE WHEN i %% 10 = 0 THEN 60 + i / 20.0 END, %1$s, i + 1 FROM generate_series(599, 0, -1) AS i;
+                INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, NULL, NULL, %1$s),
+                  (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, NULL, NULL, %1$s);
+                INSERT INTO landfall.rig_exceedances SELECT 1, 'force', 401, 402, 401, 40 + %2$s, 40.1 + %2$s, 40 + %2$s, %2$s, %1$s WHERE %2$s > %3$s""".formatted(files, peak, limit, verdict.verdict().word()));
         sql(
                 "INSERT INTO landfall.files VALUES (?, 'rig', ?, ?, ?, 'sealed', 600, 0, now(), now(), '1.0.0', now())",
                 files,

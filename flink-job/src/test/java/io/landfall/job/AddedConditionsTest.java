@@ -33,15 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A gauge that is zeroed by its mean in the air, and the runs in which an earlier release averaged it with the condition. */
 class AddedConditionsTest {
-    private static final String CONTRACT = """
-            {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active, schema: [{name: rows, properties: [
-              {name: t, logicalType: number, customProperties: [{property: landfall.unit, value: s}]},
-              {name: altitude, logicalType: number}, {name: strain, logicalType: number},
-              {name: zero, logicalType: number, customProperties: [{property: landfall.formula, value: '%s'}]},
-              {name: force, logicalType: number, customProperties: [{property: landfall.formula, value: '[strain] - [zero]'}]}]}],
-             customProperties: [{property: landfall.report, value: {form: recording-summary, columns: {time: t}}},
-               {property: landfall.limits, value: [{column: force, atMost: 50}]}]}
-            """;
 
     @TempDir
     Path folder;
@@ -62,7 +53,16 @@ class AddedConditionsTest {
     }
 
     private void write(String dataset, String zero) throws IOException {
-        Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), CONTRACT.formatted(dataset, zero));
+        String yaml = """
+                {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active, schema: [{name: rows, properties: [
+                  {name: t, logicalType: number, customProperties: [{property: landfall.unit, value: s}]},
+                  {name: altitude, logicalType: number}, {name: strain, logicalType: number},
+                  {name: zero, logicalType: number, customProperties: [{property: landfall.formula, value: '%s'}]},
+                  {name: force, logicalType: number, customProperties: [{property: landfall.formula, value: '[strain] - [zero]'}]}]}],
+                 customProperties: [{property: landfall.report, value: {form: recording-summary, columns: {time: t}}},
+                   {property: landfall.limits, value: [{column: force, atMost: 50}]}]}
+                """.formatted(dataset, zero);
+        Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), yaml);
     }
 
     @AfterEach

@@ -271,16 +271,20 @@ class ChangingColumnsTest {
                         tuple("Fee", "fee", false, List.of(0, 1)),
                         tuple("Charge", "+", true, List.of(2)));
 
-        String matches = """
-                [{"header": "Tools", "column": "tool"}, {"header": "Charge", "column": "fee"}, {"header": "No", "column": "%s"}]""";
         for (String number : List.of("fee", "-")) {
+            String matches = """
+                    [{"header": "Tools", "column": "tool"}, {"header": "Charge", "column": "fee"}, {"header": "No", "column": "%s"}]""".formatted(number);
             assertThat(carryOut(
                                     Verb.ANSWER,
                                     Map.of(
-                                            "dataset", DATASET,
-                                            "question", timeline.question(),
-                                            "choice", timeline.choice(),
-                                            "changes", matches.formatted(number)))
+                                            "dataset",
+                                            DATASET,
+                                            "question",
+                                            timeline.question(),
+                                            "choice",
+                                            timeline.choice(),
+                                            "changes",
+                                            matches))
                             .isPresent())
                     .as("refused with %s", number)
                     .isEqualTo(number.equals("fee"));

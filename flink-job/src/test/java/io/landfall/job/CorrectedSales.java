@@ -35,22 +35,6 @@ import java.util.stream.Stream;
 final class CorrectedSales implements AutoCloseable {
     static final String DATASET = "sales";
 
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: sales
-            version: 1.0.0
-            status: active
-            customProperties: [{property: landfall.reading, value: ask}, {property: landfall.overview, value: {time: day}}%s]
-            schema:
-              - name: rows
-                properties:
-                  - {name: id, logicalType: integer, primaryKey: %s}
-                  - {name: day, logicalType: %s}
-                  - {name: city, logicalType: string}
-                  - {name: amount, logicalType: number, logicalTypeOptions: {minimum: 0}}
-            """;
-
     private final Path folder;
     private final DirectJob job;
     private int events;
@@ -65,9 +49,21 @@ final class CorrectedSales implements AutoCloseable {
     }
 
     CorrectedSales(Path scratch, String series, boolean hasKey, String format, String typeOfDay) throws IOException {
-        this(
-                scratch,
-                CONTRACT.formatted(
+        this(scratch, """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: sales
+                version: 1.0.0
+                status: active
+                customProperties: [{property: landfall.reading, value: ask}, {property: landfall.overview, value: {time: day}}%s]
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: id, logicalType: integer, primaryKey: %s}
+                      - {name: day, logicalType: %s}
+                      - {name: city, logicalType: string}
+                      - {name: amount, logicalType: number, logicalTypeOptions: {minimum: 0}}
+                """.formatted(
                         ", {property: landfall.format, value: " + format + "}"
                                 + (series.isEmpty() ? "" : ", {property: landfall.series, value: " + series + "}"),
                         hasKey,

@@ -136,9 +136,9 @@ class FormVersionsTest {
         assertThat(monthsOf(waiting().get(0))).containsExactly(5);
         answer(question(), "refuse");
 
-        String stale = "Depot: South\nPeriod: May 2026\n\nitem;code;fact\n%s\nTrips;9;7\n";
-        forms.send(
-                "South June 2026.csv", stale.formatted(lines.replace('/', '\n')).getBytes(StandardCharsets.UTF_8));
+        String stale =
+                "Depot: South\nPeriod: May 2026\n\nitem;code;fact\n%s\nTrips;9;7\n".formatted(lines.replace('/', '\n'));
+        forms.send("South June 2026.csv", stale.getBytes(StandardCharsets.UTF_8));
         assertThat(monthsOf(waiting().get(0))).containsExactly(5, 6);
     }
 

@@ -117,18 +117,17 @@ class PipelineTest {
             if (column.isComputed() || column.name().equals("gps_speed_kmh")) {
                 continue;
             }
-            if (column.type() instanceof ColumnType.Float64) {
-                fields.add("replace(" + field + ", ',', '.')::DOUBLE");
-            } else if (column.type() instanceof ColumnType.Decimal decimal) {
-                fields.add("replace(" + field + ", ',', '.')::DECIMAL(" + decimal.precision() + "," + decimal.scale()
-                        + ")");
-            } else if (column.type() instanceof ColumnType.Int64) {
-                fields.add(field + "::BIGINT");
-            } else if (column.type() instanceof ColumnType.Timestamp) {
-                fields.add("strptime(" + field + ", '%d.%m.%Y %H:%M:%S.%g')");
-            } else {
-                assertThat(column.type()).isInstanceOf(ColumnType.Text.class);
-                fields.add(field);
+            switch (column.type()) {
+                case ColumnType.Float64 _ -> fields.add("replace(" + field + ", ',', '.')::DOUBLE");
+                case ColumnType.Decimal decimal ->
+                    fields.add("replace(" + field + ", ',', '.')::DECIMAL(" + decimal.precision() + ","
+                            + decimal.scale() + ")");
+                case ColumnType.Int64 _ -> fields.add(field + "::BIGINT");
+                case ColumnType.Timestamp _ -> fields.add("strptime(" + field + ", '%d.%m.%Y %H:%M:%S.%g')");
+                default -> {
+                    assertThat(column.type()).isInstanceOf(ColumnType.Text.class);
+                    fields.add(field);
+                }
             }
         }
         return "SELECT " + String.join(", ", fields) + ", row FROM (SELECT string_split(line, ';') AS part,"

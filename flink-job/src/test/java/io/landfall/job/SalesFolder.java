@@ -39,22 +39,6 @@ import java.util.stream.Stream;
 
 /** A dataset of sales in a running job. Each step returns when the job has nothing left to do for it. */
 final class SalesFolder {
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: id, logicalType: integer, required: true, primaryKey: true}
-                  - {name: day, logicalType: date}
-                  - {name: amount, logicalType: number, physicalType: "decimal(18,2)"}
-            customProperties:
-              - {property: landfall.reading, value: ask}
-              - {property: landfall.unusual, value: ignore}
-            """;
 
     final String dataset = "sales-" + UUID.randomUUID();
     final Hdfs hdfs;
@@ -67,7 +51,22 @@ final class SalesFolder {
         this.hdfs = job.store();
         this.contract = Stream.of(properties)
                 .map(property -> "  - {property: landfall." + property.replaceFirst(":", ", value:") + "}\n")
-                .collect(Collectors.joining("", CONTRACT.formatted(dataset), ""));
+                .collect(Collectors.joining("", """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: %s
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: id, logicalType: integer, required: true, primaryKey: true}
+                      - {name: day, logicalType: date}
+                      - {name: amount, logicalType: number, physicalType: "decimal(18,2)"}
+                customProperties:
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.unusual, value: ignore}
+                """.formatted(dataset), ""));
     }
 
     /** Changes the contract that the next step applies. */
@@ -204,7 +203,7 @@ final class SalesFolder {
         Map<String, LedgerEntry> deciding = new HashMap<>();
         ReadLedger.all(job.store(), dataset).stream()
                 .filter(entry -> entry.status().decides())
-                .sorted(Comparator.comparing(entry -> entry.file().generation()))
+                .sorted(Comparator.comparingInt(entry -> entry.file().generation()))
                 .forEach(entry -> deciding.put(entry.file().name(), entry));
         deciding.values().removeIf(entry -> entry.status() != LedgerEntry.Status.SEALED);
         assertThat(deciding).containsOnlyKeys(files);

@@ -20,21 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot whose rows should date it, and don't, must not become the latest one because its contract has rules or SQL. */
 class UndatedFilesTest {
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: day, logicalType: date}
-                  - {name: amount, logicalType: integer}
-            customProperties:
-              - {property: landfall.series, value: {kind: snapshots, date: rows}}
-              - {property: landfall.rules, value: [{formula: '[amount] >= 0', broken: %s}]}
-            """;
     private static final Map<String, String> RESULTS =
             Map.of("filled", "* REPLACE (DATE '2025-03-31' AS day)", "dropped", "* EXCLUDE (day)");
 
@@ -48,8 +33,22 @@ class UndatedFilesTest {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset : List.of("warn", "reject", "filled", "dropped")) {
             boolean hasSql = RESULTS.containsKey(dataset);
-            Files.writeString(
-                    datasets.resolve(dataset + ".odcs.yaml"), CONTRACT.formatted(dataset, hasSql ? "warn" : dataset));
+            String yaml = """
+                    apiVersion: v3.1.0
+                    kind: DataContract
+                    id: %s
+                    version: 1.0.0
+                    status: active
+                    schema:
+                      - name: rows
+                        properties:
+                          - {name: day, logicalType: date}
+                          - {name: amount, logicalType: integer}
+                    customProperties:
+                      - {property: landfall.series, value: {kind: snapshots, date: rows}}
+                      - {property: landfall.rules, value: [{formula: '[amount] >= 0', broken: %s}]}
+                    """.formatted(dataset, hasSql ? "warn" : dataset);
+            Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), yaml);
             if (hasSql) {
                 Files.writeString(
                         datasets.resolve(dataset + ".sql"),

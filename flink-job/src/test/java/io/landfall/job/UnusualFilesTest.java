@@ -30,20 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class UnusualFilesTest {
     private static final Duration SETTLE = Duration.ofMillis(200);
     private static final long RANGE_BYTES = 16 << 10;
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: batch, logicalType: string}
-                  - {name: price, physicalName: Цена, logicalType: number}
-            customProperties:
-              - {property: landfall.unusual, value: %s}
-            """;
 
     @TempDir
     Path folder;
@@ -56,9 +42,21 @@ class UnusualFilesTest {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset :
                 List.of("warn", "warn-ended", "warn-many", "warn-replay", "warn-long", "warn-old", "hold", "ignore")) {
-            Files.writeString(
-                    datasets.resolve(dataset + ".odcs.yaml"),
-                    CONTRACT.formatted(dataset, dataset.replaceAll("-.*", "")));
+            String yaml = """
+                    apiVersion: v3.1.0
+                    kind: DataContract
+                    id: %s
+                    version: 1.0.0
+                    status: active
+                    schema:
+                      - name: rows
+                        properties:
+                          - {name: batch, logicalType: string}
+                          - {name: price, physicalName: Цена, logicalType: number}
+                    customProperties:
+                      - {property: landfall.unusual, value: %s}
+                    """.formatted(dataset, dataset.replaceAll("-.*", ""));
+            Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), yaml);
         }
         job = RunningJob.start(test, folder, datasets, SETTLE, RANGE_BYTES);
         hdfs = job.store();

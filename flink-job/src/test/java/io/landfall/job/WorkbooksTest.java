@@ -37,20 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Workbooks in the whole job: their rejected rows, the same rows in two formats, and files that no pattern matches. */
 class WorkbooksTest {
     private static final String HEADER = "shop,amount\n";
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: shop, logicalType: string, required: true}
-                  - {name: amount, logicalType: number}
-                  - {name: month, logicalType: string%s}
-            customProperties:
-            """;
     private static final String FROM_SHEET = ", customProperties: [{property: landfall.fromSheet, value: true}]";
     private static final String ASK = property("reading", "ask") + property("filePattern", "'**'");
 
@@ -226,8 +212,21 @@ class WorkbooksTest {
     }
 
     private static void contract(String dataset, String month, String properties) throws IOException {
-        Files.writeString(
-                folder.resolve("datasets/" + dataset + ".odcs.yaml"), CONTRACT.formatted(dataset, month) + properties);
+        String yaml = """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: %s
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: shop, logicalType: string, required: true}
+                      - {name: amount, logicalType: number}
+                      - {name: month, logicalType: string%s}
+                customProperties:
+                """.formatted(dataset, month);
+        Files.writeString(folder.resolve("datasets/" + dataset + ".odcs.yaml"), yaml + properties);
     }
 
     private static byte[] csv(String lines) {

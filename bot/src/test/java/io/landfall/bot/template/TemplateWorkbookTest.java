@@ -88,14 +88,11 @@ class TemplateWorkbookTest {
     private static Cell type(Sheet sheet, int line, int column, Object value) {
         Cell cell = CellUtil.getRow(line, sheet).createCell(column);
         cell.setCellStyle(sheet.getColumnStyle(column));
-        if (value instanceof Number number) {
-            cell.setCellValue(number.doubleValue());
-        } else if (value instanceof Boolean flag) {
-            cell.setCellValue(flag);
-        } else if (value instanceof LocalDateTime time) {
-            cell.setCellValue(time);
-        } else {
-            cell.setCellValue(value.toString());
+        switch (value) {
+            case Number number -> cell.setCellValue(number.doubleValue());
+            case Boolean flag -> cell.setCellValue(flag);
+            case LocalDateTime time -> cell.setCellValue(time);
+            default -> cell.setCellValue(value.toString());
         }
         return cell;
     }

@@ -163,7 +163,7 @@ public final class DraftCommand implements Callable<Integer> {
         IntStream.range(0, files.size())
                 .boxed()
                 .sorted(Comparator.comparing((Integer i) -> !hasFault(trials.get(i)))
-                        .thenComparing(i -> -trials.get(i).notes().size()))
+                        .thenComparingInt(i -> -trials.get(i).notes().size()))
                 .limit(MAX_FILES)
                 .sorted()
                 .forEach(i -> text.print(files.get(i).name(), trials.get(i), statement(trials.get(i), isUnconfirmed)));

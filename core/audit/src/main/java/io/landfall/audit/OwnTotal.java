@@ -134,7 +134,7 @@ final class OwnTotal {
                 .findFirst()
                 .orElseGet(() -> line.stated()
                         .boxed()
-                        .max(Comparator.comparing(each -> Math.abs(line.figures[each])))
+                        .max(Comparator.comparingDouble(each -> Math.abs(line.figures[each])))
                         .orElseThrow());
         int groupStart = lines.stream()
                 .mapToInt(other -> other.place)
@@ -145,7 +145,7 @@ final class OwnTotal {
                 .filter(any -> line.is(Verdict.PROVEN))
                 .map(run -> sums.sum(column, run.from(), run.to()))
                 .orElseGet(() -> Stream.of(sums.sum(column, 0, sums.size()), sums.sum(column, groupStart, line.place))
-                        .min(Comparator.comparing(each -> Math.abs(each - line.figures[column])))
+                        .min(Comparator.comparingDouble(each -> Math.abs(each - line.figures[column])))
                         .orElseThrow());
         return Message.of("audit.own-total")
                 .with("count", wrong.size())

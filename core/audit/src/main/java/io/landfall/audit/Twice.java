@@ -64,7 +64,7 @@ final class Twice {
     static int[] columns(List<Field> fields) {
         return IntStream.of(Field.where(fields, field -> field.type() == Field.Type.FIGURE))
                 .boxed()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingLong(
                         field -> Integer.toUnsignedLong(fields.get(field).amount())))
                 .limit(MAX_COLUMNS)
                 .mapToInt(field -> field)

@@ -152,9 +152,10 @@ final class BotApiTest {
     @Test
     void changesButtonsAloneAndDeletesMessages() throws Exception {
         int id = bot.sendMessage(YOU, "text");
-        String body = "{\"chat_id\":1001,\"message_id\":%d,\"reply_markup\":{\"inline_keyboard\":"
-                + "[[{\"text\":\"A\",\"callback_data\":\"a\"}]]}}";
-        JsonNode edited = bot.call("editMessageReplyMarkup", body.formatted(id)).result();
+        String body = ("{\"chat_id\":1001,\"message_id\":%d,\"reply_markup\":{\"inline_keyboard\":"
+                        + "[[{\"text\":\"A\",\"callback_data\":\"a\"}]]}}")
+                .formatted(id);
+        JsonNode edited = bot.call("editMessageReplyMarkup", body).result();
         assertThat(edited.at("/reply_markup/inline_keyboard/0/0/callback_data").asText())
                 .isEqualTo("a");
         assertThat(edited.has("edit_date")).isFalse();

@@ -108,7 +108,7 @@ final class ChatPageTest {
         assertThat(update.at("/message/entities/0/type").asText()).isEqualTo("bot_command");
 
         // It polls on, so that it stays online for as long as the browser takes.
-        var unused = bot.pollInBackground(update.path("update_id").asLong() + 1);
+        var _ = bot.pollInBackground(update.path("update_id").asLong() + 1);
         browser.await(".ticks[aria-label='The bot has it']");
         browser.await("#state", "online");
     }

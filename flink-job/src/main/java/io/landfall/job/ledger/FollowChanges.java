@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -371,6 +372,6 @@ final class FollowChanges {
             }
         }
         unsettled.unmark(settled, state.number());
-        return claims;
+        return Collections.unmodifiableList(claims);
     }
 }

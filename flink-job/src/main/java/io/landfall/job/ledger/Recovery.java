@@ -167,7 +167,7 @@ final class Recovery {
                     .forEach(found::add);
         }
         found.sort(Comparator.comparing(LedgerEntry::sealedAt)
-                .thenComparing(entry -> entry.file().generation()));
+                .thenComparingInt(entry -> entry.file().generation()));
         return found;
     }
 

@@ -35,6 +35,7 @@ import io.landfall.rows.profile.Figures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class FindUnusual {
                 verdicts.put(file.fileId(), new Verdict(List.of(), Optional.empty(), checks));
             }
         }
-        return verdicts;
+        return Collections.unmodifiableMap(verdicts);
     }
 
     /** A correction inherits the answers of its file, but no one has confirmed the values that it brings. */

@@ -15,25 +15,23 @@ import java.util.stream.Collectors;
  */
 final class WindowUid {
     private static final String PREFIX = "sum-up-";
-    private static final String WINDOW =
-            "StreamWindow[length=%s, time=%s, lateness=%s, by=[%s], figures=[%s], topic=%s]";
-    private static final String FIGURE = "Figure[column=%s, kind=%s, name=%s]";
 
     private WindowUid() {}
 
     static String of(String dataset, StreamWindow window) {
-        String definition = WINDOW.formatted(
-                window.length(),
-                window.time(),
-                window.lateness(),
-                String.join(", ", window.by()),
-                window.figures().stream().map(WindowUid::text).collect(Collectors.joining(", ")),
-                window.topic());
+        String definition = "StreamWindow[length=%s, time=%s, lateness=%s, by=[%s], figures=[%s], topic=%s]"
+                .formatted(
+                        window.length(),
+                        window.time(),
+                        window.lateness(),
+                        String.join(", ", window.by()),
+                        window.figures().stream().map(WindowUid::text).collect(Collectors.joining(", ")),
+                        window.topic());
         return PREFIX + FileRef.idOf(dataset, definition);
     }
 
     private static String text(Figure figure) {
-        return FIGURE.formatted(figure.column(), text(figure.kind()), figure.name());
+        return "Figure[column=%s, kind=%s, name=%s]".formatted(figure.column(), text(figure.kind()), figure.name());
     }
 
     private static String text(Kind kind) {

@@ -51,11 +51,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DeletedDatasetTest {
     private static final Duration WEEK = Duration.ofDays(7);
     private static final String ROWS = "day,amount\n2026-01-13,5\n2026-01-14,8\n";
-    private static final String CONTRACT = """
-            {apiVersion: v3.1.0, kind: DataContract, id: %s, name: %<s, version: 1.0.0, status: active,
-             schema: [{name: rows, properties: [{name: day, logicalType: date}, {name: amount, logicalType: integer}]}],
-             customProperties: [%s]}
-            """;
 
     @TempDir
     private Path folder;
@@ -240,8 +235,12 @@ class DeletedDatasetTest {
     }
 
     private static Document document(String dataset, String properties) {
-        return new Document(
-                dataset + ".odcs.yaml", CONTRACT.formatted(dataset, properties).getBytes(StandardCharsets.UTF_8));
+        String yaml = """
+                {apiVersion: v3.1.0, kind: DataContract, id: %s, name: %<s, version: 1.0.0, status: active,
+                 schema: [{name: rows, properties: [{name: day, logicalType: date}, {name: amount, logicalType: integer}]}],
+                 customProperties: [%s]}
+                """.formatted(dataset, properties);
+        return new Document(dataset + ".odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
     private void apply(String dataset, String properties) throws IOException {

@@ -107,47 +107,48 @@ final class JobWriter implements HistoryWriter {
 
     @Override
     public void commit(Change.Kind why, Step step) throws Exception {
-        if (step instanceof Step.Reply reply) {
-            order(Verb.ANSWER
-                    .with(Argument.QUESTION, reply.question())
-                    .with(Argument.CHOICE, reply.answer().word()));
-        } else if (step instanceof Step.Withdraw withdraw) {
-            order(about(Verb.WITHDRAW, withdraw.path()));
-        } else if (step instanceof Step.Return back) {
-            FileRef file = generationOf(back.version());
-            order(about(Verb.WITHDRAW, file.fileId()).with(Argument.RETURN, (long) file.generation()));
-        } else if (step instanceof Step.Restore restore) {
-            FileRef file = generationOf(restore.version());
-            order(about(Verb.REINSTATE, file.fileId()).with(Argument.GENERATION, (long) file.generation()));
-        } else if (step instanceof Step.Undo undo) {
-            order(Verb.UNDO.with(Argument.CHANGE, undo.change().number()));
-        } else if (step instanceof Step.Accept accept) {
-            order(Verb.ACCEPT.with(Argument.CHANGE, accept.held()));
-        } else if (step instanceof Step.Decline decline) {
-            order(Verb.UNDO.with(Argument.CHANGE, decline.held()));
-        } else if (step instanceof Step.ClosePeriod close) {
-            order(Verb.CLOSE.with(Argument.PERIOD, close.period().id()));
-        } else if (step instanceof Step.ReopenPeriod reopen) {
-            order(Verb.REOPEN.with(Argument.PERIOD, reopen.period().id()));
-        } else if (step instanceof Step.Replace replace) {
-            order(Verb.REPLACE
-                    .with(Argument.FILE_ID, generationOf(replace.version()).fileId())
-                    .with(Argument.OTHER, generationOf(replace.other()).fileId()));
-        } else {
-            if (step instanceof Step.Presence left) {
-                String name = Commits.of(job.store())
-                        .read(
-                                dataset,
-                                state -> state.place(left.path())
-                                        .orElseThrow()
-                                        .file()
-                                        .name());
-                Files.deleteIfExists(inbox.resolve(name));
+        switch (step) {
+            case Step.Reply reply ->
+                order(Verb.ANSWER
+                        .with(Argument.QUESTION, reply.question())
+                        .with(Argument.CHOICE, reply.answer().word()));
+            case Step.Withdraw withdraw -> order(about(Verb.WITHDRAW, withdraw.path()));
+            case Step.Return back -> {
+                FileRef file = generationOf(back.version());
+                order(about(Verb.WITHDRAW, file.fileId()).with(Argument.RETURN, (long) file.generation()));
             }
-            // No command notes a deletion or reviews one version.
-            passOn(Commits.of(job.store())
-                    .commit(dataset, Committed.cause(why, Instant.now()), List.of(step))
-                    .passOn());
+            case Step.Restore restore -> {
+                FileRef file = generationOf(restore.version());
+                order(about(Verb.REINSTATE, file.fileId()).with(Argument.GENERATION, (long) file.generation()));
+            }
+            case Step.Undo undo ->
+                order(Verb.UNDO.with(Argument.CHANGE, undo.change().number()));
+            case Step.Accept accept -> order(Verb.ACCEPT.with(Argument.CHANGE, accept.held()));
+            case Step.Decline decline -> order(Verb.UNDO.with(Argument.CHANGE, decline.held()));
+            case Step.ClosePeriod close ->
+                order(Verb.CLOSE.with(Argument.PERIOD, close.period().id()));
+            case Step.ReopenPeriod reopen ->
+                order(Verb.REOPEN.with(Argument.PERIOD, reopen.period().id()));
+            case Step.Replace replace ->
+                order(Verb.REPLACE
+                        .with(Argument.FILE_ID, generationOf(replace.version()).fileId())
+                        .with(Argument.OTHER, generationOf(replace.other()).fileId()));
+            default -> {
+                if (step instanceof Step.Presence left) {
+                    String name = Commits.of(job.store())
+                            .read(
+                                    dataset,
+                                    state -> state.place(left.path())
+                                            .orElseThrow()
+                                            .file()
+                                            .name());
+                    Files.deleteIfExists(inbox.resolve(name));
+                }
+                // No command notes a deletion or reviews one version.
+                passOn(Commits.of(job.store())
+                        .commit(dataset, Committed.cause(why, Instant.now()), List.of(step))
+                        .passOn());
+            }
         }
     }
 

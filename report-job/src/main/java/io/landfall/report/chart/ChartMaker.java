@@ -22,6 +22,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class ChartMaker {
                     file.extremes(),
                     scope.digits()));
         });
-        return charts;
+        return Collections.unmodifiableList(charts);
     }
 
     private List<Trace> traces(ChartFile file, ResultTable points, List<Integer> rows, double start, String title) {

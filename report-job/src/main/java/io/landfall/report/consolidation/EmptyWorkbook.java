@@ -76,7 +76,7 @@ public final class EmptyWorkbook {
         }
         return found.stream()
                 .filter(each -> each.header >= 0 && !each.columns().columns().isEmpty())
-                .max(Comparator.comparing(each -> each.match.lines().size()))
+                .max(Comparator.comparingInt(each -> each.match.lines().size()))
                 .orElseThrow(() -> new ReportRefusedException(
                         Message.of("consolidated.no-lines").with("lines", Phrases.first(form.named(), 3))));
     }

@@ -111,7 +111,7 @@ record LineMatch(int labels, int naming, NavigableMap<Integer, String> lines) {
             }
         });
         return columns.values().stream()
-                .max(Comparator.comparing(found -> found.rows().size()))
+                .max(Comparator.comparingInt(found -> found.rows().size()))
                 .orElse(new Found(0, Map.of()));
     }
 

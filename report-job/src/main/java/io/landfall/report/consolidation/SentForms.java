@@ -69,7 +69,7 @@ final class SentForms {
                 .sorted(Comparator.comparing(Candidate::day)
                         .thenComparing(Candidate::hasStyles)
                         .thenComparing(candidate -> candidate.file().status() != FileStatus.AMBER)
-                        .thenComparing(
+                        .thenComparingLong(
                                 candidate -> candidate.file().entry().rows().stored())
                         .thenComparing(candidate -> candidate.file().name())
                         .reversed())

@@ -9,6 +9,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class PartReader {
         } catch (IOException e) {
             throw new UncheckedIOException(part.get().path() + " can't be read", e);
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     private static @Nullable Object value(Group row, StructField field) {

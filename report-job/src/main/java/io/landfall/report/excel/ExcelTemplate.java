@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ public final class ExcelTemplate {
         } catch (ReportRefusedException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     static Stream<XSSFCell> cells(Sheet sheet) {

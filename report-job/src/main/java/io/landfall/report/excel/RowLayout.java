@@ -6,6 +6,7 @@ import io.landfall.report.query.Scope;
 import io.landfall.report.template.Mark;
 import io.landfall.report.template.Placeholder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,7 @@ final class RowLayout {
             }
         }
         runs.add(new Run(begin, last));
-        return runs;
+        return Collections.unmodifiableList(runs);
     }
 
     /** The rows between some runs. */

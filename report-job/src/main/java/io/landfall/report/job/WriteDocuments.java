@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class WriteDocuments {
         note("pdf");
         List<Document> documents = new ArrayList<>(List.of(docx, xlsx));
         pdf.ifPresent(documents::add);
-        return documents;
+        return Collections.unmodifiableList(documents);
     }
 
     private void note(String step) {

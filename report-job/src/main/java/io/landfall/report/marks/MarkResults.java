@@ -29,6 +29,7 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -209,7 +210,7 @@ final class MarkResults {
                     values.files().stream().map(file -> file.file().key()).toList();
             lines.sort(Comparator.comparingInt(line -> order.indexOf(line.keys().get(FigureTable.FILE))));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Phases stand in the order of time: that of their run, or else of the first run that has them. */

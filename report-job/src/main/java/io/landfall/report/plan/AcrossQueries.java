@@ -37,11 +37,12 @@ record AcrossQueries(ReportPlan plan) {
     }
 
     private String cells(String kinds) {
-        String cell = "try_element_at(%1$s_parts, int(%2$s * block + #)) AS %1$s_#";
         return "SELECT block, name, %s\nFROM %s CROSS JOIN blocks WHERE kind IN (%s) ORDER BY block, position"
                 .formatted(
                         PlanQueries.figures(plan).stream()
-                                .map(figure -> figure + ", " + spread(cell.formatted(figure, PLACES.size())))
+                                .map(figure -> figure + ", "
+                                        + spread("try_element_at(%1$s_parts, int(%2$s * block + #)) AS %1$s_#"
+                                                .formatted(figure, PLACES.size())))
                                 .collect(Collectors.joining(", ")),
                         PlanResult.TABLE,
                         kinds);

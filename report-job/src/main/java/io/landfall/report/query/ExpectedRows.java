@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.spark.sql.Row;
@@ -63,7 +64,7 @@ final class ExpectedRows {
                 }
             }
         }
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     private static LocalDate day(Instant time) {

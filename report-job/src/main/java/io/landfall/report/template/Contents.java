@@ -44,6 +44,7 @@ final class Contents {
         return contents;
     }
 
+    @SuppressWarnings("ReferenceEquality") // DOM nodes are compared by identity
     private static Optional<Field> find(Element body) {
         Deque<Element> begins = new ArrayDeque<>();
         Deque<StringBuilder> codes = new ArrayDeque<>();
@@ -104,6 +105,7 @@ final class Contents {
     }
 
     /** What was there before. A paragraph that ends a section stays. */
+    @SuppressWarnings("ReferenceEquality") // DOM nodes are compared by identity
     private void removeOld() {
         Node next = field.first();
         boolean isLast = false;

@@ -7,6 +7,7 @@ import org.w3c.dom.Element;
 final class ParagraphText {
     private final List<Element> parts;
 
+    @SuppressWarnings("ReferenceEquality") // DOM nodes are compared by identity
     ParagraphText(Element paragraph) {
         this.parts = Word.below(paragraph, "t").stream()
                 .filter(part -> Word.around(part, "p") == paragraph)

@@ -29,20 +29,6 @@ public final class WordReport implements AutoCloseable {
 
     private static final double CELL_MARGINS = 216;
     private static final double USUAL_WIDTH = 9000;
-    private static final String PICTURE = """
-            <w:r xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"\
-             xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"\
-             xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"\
-             xmlns:pic="http://schemas.openxmlformats.org/drawingml/2006/picture"\
-             xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><w:drawing>\
-            <wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="%1$d" cy="%2$d"/>\
-            <wp:docPr id="1" name="chart"/><a:graphic>\
-            <a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/picture"><pic:pic>\
-            <pic:nvPicPr><pic:cNvPr id="1" name="chart"/><pic:cNvPicPr/></pic:nvPicPr>\
-            <pic:blipFill><a:blip r:embed="%3$s"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>\
-            <pic:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="%1$d" cy="%2$d"/></a:xfrm>\
-            <a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>\
-            </wp:inline></w:drawing></w:r>""";
 
     private final WordFile file;
     private final FormCharts pictures;
@@ -188,7 +174,20 @@ public final class WordReport implements AutoCloseable {
         double height = picture.get().height();
         try {
             String id = file.addPicture(picture.get().png());
-            String xml = PICTURE.formatted((long) (width * EMU_A_POINT), (long) (height * EMU_A_POINT), id);
+            String xml = """
+                    <w:r xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"\
+                     xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"\
+                     xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"\
+                     xmlns:pic="http://schemas.openxmlformats.org/drawingml/2006/picture"\
+                     xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><w:drawing>\
+                    <wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="%1$d" cy="%2$d"/>\
+                    <wp:docPr id="1" name="chart"/><a:graphic>\
+                    <a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/picture"><pic:pic>\
+                    <pic:nvPicPr><pic:cNvPr id="1" name="chart"/><pic:cNvPicPr/></pic:nvPicPr>\
+                    <pic:blipFill><a:blip r:embed="%3$s"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>\
+                    <pic:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="%1$d" cy="%2$d"/></a:xfrm>\
+                    <a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>\
+                    </wp:inline></w:drawing></w:r>""".formatted((long) (width * EMU_A_POINT), (long) (height * EMU_A_POINT), id);
             Node run = DocumentHelper.readDocument(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)))
                     .getDocumentElement();
             paragraph.appendChild(paragraph.getOwnerDocument().importNode(run, true));

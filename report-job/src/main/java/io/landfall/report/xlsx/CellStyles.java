@@ -68,20 +68,19 @@ final class CellStyles {
     void cell(Sheet sheet, int line, int column, Cell content, Alignment alignment) {
         org.apache.poi.ss.usermodel.Cell cell = cell(sheet, line, column);
         number(content).ifPresent(cell::setCellValue);
-        if (content instanceof Cell.Figure figure) {
-            cell.setCellStyle(body(numberFormat(figure.value().scale()), alignment));
-        } else if (content instanceof Cell.Day) {
-            cell.setCellStyle(body(dayFormat, alignment));
-        } else if (content instanceof Cell.DateTime) {
-            cell.setCellStyle(body(dayFormat + " hh:mm:ss.000", alignment));
-        } else if (content instanceof Cell.Span span) {
-            cell.setCellStyle(body(span.span().toMillisPart() == 0 ? "[h]:mm:ss" : "[h]:mm:ss.000", alignment));
-        } else if (content instanceof Cell.Text text) {
-            cell.setCellValue(text.text());
-            cell.setCellStyle(
-                    text.text().length() > WorkbookReport.WIDEST ? longText(alignment) : body("@", alignment));
-        } else {
-            cell.setCellStyle(body("General", alignment));
+        switch (content) {
+            case Cell.Figure figure ->
+                cell.setCellStyle(body(numberFormat(figure.value().scale()), alignment));
+            case Cell.Day _ -> cell.setCellStyle(body(dayFormat, alignment));
+            case Cell.DateTime _ -> cell.setCellStyle(body(dayFormat + " hh:mm:ss.000", alignment));
+            case Cell.Span span ->
+                cell.setCellStyle(body(span.span().toMillisPart() == 0 ? "[h]:mm:ss" : "[h]:mm:ss.000", alignment));
+            case Cell.Text text -> {
+                cell.setCellValue(text.text());
+                cell.setCellStyle(
+                        text.text().length() > WorkbookReport.WIDEST ? longText(alignment) : body("@", alignment));
+            }
+            default -> cell.setCellStyle(body("General", alignment));
         }
     }
 

@@ -126,12 +126,11 @@ class WordFieldsTest {
 
     /** A field is written as {@code [code=old result]}. */
     private static String runs(String text) {
-        String field = """
-                </t></r><r><fldChar w:fldCharType="begin"/></r><r><instrText>%s</instrText></r>\
-                <r><fldChar w:fldCharType="separate"/></r><r><t>%s</t></r><r><fldChar w:fldCharType="end"/></r><r><t>""";
         return "<r><t>"
                 + FIELD.matcher(text)
-                        .replaceAll(found -> Matcher.quoteReplacement(field.formatted(found.group(1), found.group(2))))
+                        .replaceAll(found -> Matcher.quoteReplacement("""
+                </t></r><r><fldChar w:fldCharType="begin"/></r><r><instrText>%s</instrText></r>\
+                <r><fldChar w:fldCharType="separate"/></r><r><t>%s</t></r><r><fldChar w:fldCharType="end"/></r><r><t>""".formatted(found.group(1), found.group(2))))
                 + "</t></r>";
     }
 

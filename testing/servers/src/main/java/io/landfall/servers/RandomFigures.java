@@ -243,7 +243,9 @@ public final class RandomFigures {
                             || filled.stream()
                                     .filter(other -> other.sender.equals(row.sender)
                                             && (!hasUnits || other.item.equals(row.item)))
-                                    .noneMatch(other -> other.time.compareTo(row.time) * direction(term.text, row) > 0))
+                                    .noneMatch(other ->
+                                            Integer.signum(other.time.compareTo(row.time)) * direction(term.text, row)
+                                                    > 0))
                     .toList();
             if (function.equals("COUNT")) {
                 return counted.size();

@@ -112,7 +112,6 @@ class LauncherIT {
         return cluster.status().files().get(0);
     }
 
-    /** {@code ShippedFormsTest} checks all forms; this is about the libraries and options that the script gives Spark. */
     /** With a form of one query, since {@code ShippedFormsTest} checks the large ones. */
     @Test
     @Tag("heavy")

@@ -34,10 +34,6 @@ final class KeptExtremes {
     private static final long MAX_ROWS = 3_000_000;
     private static final int MAX_KEPT = 20_000;
 
-    /** Arrays compare by their elements, so one scan finds a value with its first row and the time of that. */
-    private static final String BOTH =
-            "min(ARRAY[-%1$s, _row, _x]) FILTER (WHERE %1$s IS NOT NULL), min(ARRAY[%1$s, _row, _x]) FILTER (WHERE %1$s IS NOT NULL)";
-
     private final OlderContracts contracts;
     private final Map<Key, Extremes> kept = new ConcurrentHashMap<>();
 
@@ -143,7 +139,10 @@ final class KeptExtremes {
         List<String> extremes = new ArrayList<>();
         for (int place = 0; place < fields.size(); place++) {
             values.add(fields.get(place).coordinate() + " AS v" + place);
-            extremes.add(BOTH.formatted("v" + place));
+            // Arrays compare by their elements, so one scan finds a value with its first row and the time of that.
+            extremes.add(
+                    "min(ARRAY[-%1$s, _row, _x]) FILTER (WHERE %1$s IS NOT NULL), min(ARRAY[%1$s, _row, _x]) FILTER (WHERE %1$s IS NOT NULL)"
+                            .formatted("v" + place));
         }
         // With OFFSET, PostgreSQL converts each value once.
         String sql = "SELECT %s FROM (SELECT _row::float8, %s AS _x, %s FROM %s OFFSET 0) AS readings"

@@ -129,8 +129,8 @@ public final class MessagePages implements WebFeature {
         }
         return messages.stream()
                 .sorted(Comparator.comparing(Message::at)
-                        .thenComparing(Message::partition)
-                        .thenComparing(Message::offset)
+                        .thenComparingInt(Message::partition)
+                        .thenComparingLong(Message::offset)
                         .reversed())
                 .limit(MOST)
                 .toList();

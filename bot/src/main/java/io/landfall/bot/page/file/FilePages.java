@@ -198,7 +198,7 @@ public final class FilePages implements WebFeature {
         List<FileView> generations =
                 database.inTransaction(transaction -> files.generations(transaction, file.fileId())).stream()
                         .filter(other -> !other.wentOn() && other.waitEnd().isEmpty())
-                        .sorted(Comparator.comparing(
+                        .sorted(Comparator.comparingInt(
                                         (FileState other) -> other.file().generation())
                                 .reversed())
                         .map(other -> FileView.of(other, datasets))

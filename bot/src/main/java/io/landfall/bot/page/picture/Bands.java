@@ -15,13 +15,6 @@ import java.util.stream.Stream;
  * @param tooManyPhases whether the phases are left out for their number
  */
 record Bands(List<Line> limits, List<Beyond> exceedances, List<Phase> phases, boolean tooManyPhases) {
-    /** A row without a phase ends one, too. */
-    private static final String PHASES = """
-            SELECT name, min(x), max(x) FROM (
-              SELECT name, x, count(*) FILTER (WHERE begins) OVER (ORDER BY _row) AS number FROM (
-                SELECT _row, %1$s AS name, %2$s AS x, %1$s IS DISTINCT FROM lag(%1$s) OVER (ORDER BY _row) AS begins FROM %3$s)
-              AS marked) AS numbered
-            WHERE name <> '' GROUP BY number, name HAVING max(x) >= ? AND min(x) <= ? ORDER BY number LIMIT ?""";
 
     /** One side of a limit. The phase is empty if it holds all the time. */
     record Line(String column, double value, String phase) {}
@@ -74,9 +67,16 @@ record Bands(List<Line> limits, List<Beyond> exceedances, List<Phase> phases, bo
         if (phase.isEmpty()) {
             return List.of();
         }
+        // A row without a phase ends one, too.
+        String sql = """
+                SELECT name, min(x), max(x) FROM (
+                  SELECT name, x, count(*) FILTER (WHERE begins) OVER (ORDER BY _row) AS number FROM (
+                    SELECT _row, %1$s AS name, %2$s AS x, %1$s IS DISTINCT FROM lag(%1$s) OVER (ORDER BY _row) AS begins FROM %3$s)
+                  AS marked) AS numbered
+                WHERE name <> '' GROUP BY number, name HAVING max(x) >= ? AND min(x) <= ? ORDER BY number LIMIT ?""".formatted(phase.get().term(), run.time(), run.source());
         return run.queries()
                 .rows(
-                        PHASES.formatted(phase.get().term(), run.time(), run.source()),
+                        sql,
                         row -> new Phase(row.getString(1), row.getDouble(2), row.getDouble(3)),
                         span.from(),
                         span.to(),

@@ -41,12 +41,10 @@ record Overlay(Map<String, ShownRows> runs) {
         Map<String, Double> starts = new LinkedHashMap<>();
         if (run.phase().isPresent()) {
             String sql =
-                    "SELECT name, min(x) FROM (SELECT %s AS name, %s AS x FROM %s) AS phased WHERE name <> '' AND x IS NOT NULL GROUP BY 1 ORDER BY 2 LIMIT ?";
+                    "SELECT name, min(x) FROM (SELECT %s AS name, %s AS x FROM %s) AS phased WHERE name <> '' AND x IS NOT NULL GROUP BY 1 ORDER BY 2 LIMIT ?"
+                            .formatted(ChartOptions.lineOf(run.phase()), run.time(), run.source());
             run.queries()
-                    .rows(
-                            sql.formatted(ChartOptions.lineOf(run.phase()), run.time(), run.source()),
-                            row -> Map.entry(row.getString(1), row.getDouble(2)),
-                            ChartOptions.MAX_VALUES)
+                    .rows(sql, row -> Map.entry(row.getString(1), row.getDouble(2)), ChartOptions.MAX_VALUES)
                     .forEach(start -> starts.put(start.getKey(), start.getValue()));
         }
         return starts;

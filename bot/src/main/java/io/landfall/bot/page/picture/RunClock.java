@@ -13,15 +13,6 @@ import java.util.Optional;
  * @param timeOfDay the terms of a time whose days must be counted
  */
 record RunClock(Field axis, TimeBase.Unit unit, Optional<Terms> timeOfDay) {
-    /**
-     * As in the SQL step and in reports: within one date, a clock that goes back by more than 12 hours has passed midnight, and one that
-     * goes ahead by more than 23 belongs to a late row from before it.
-     */
-    private static final String WITH_DAYS = """
-            (SELECT *, sum(CASE WHEN _step < '-12 hours' THEN 1 WHEN _step > '23 hours' THEN -1 ELSE 0 END)
-               OVER (PARTITION BY _file, _day ORDER BY _row)::integer AS _days
-             FROM (SELECT *, %1$s - lag(%1$s) OVER (PARTITION BY _file, _day, %1$s IS NULL ORDER BY _row) AS _step
-               FROM (SELECT *, %2$s AS _day FROM %3$s) AS dated) AS stepped) AS timed WHERE true""";
 
     private static final String ANY_DAY = "date '1970-01-01'";
     private static final String DAY =
@@ -74,8 +65,15 @@ record RunClock(Field axis, TimeBase.Unit unit, Optional<Terms> timeOfDay) {
 
     /** A table with its condition, with what the axis needs. */
     String source(String rows) {
+        // As in the SQL step and in reports: within one date, a clock that goes back by more than 12 hours has passed
+        // midnight, and one that
+        // goes ahead by more than 23 belongs to a late row from before it.
         return timeOfDay
-                .map(terms -> WITH_DAYS.formatted(terms.time(), terms.day(), rows))
+                .map(terms -> """
+                (SELECT *, sum(CASE WHEN _step < '-12 hours' THEN 1 WHEN _step > '23 hours' THEN -1 ELSE 0 END)
+                   OVER (PARTITION BY _file, _day ORDER BY _row)::integer AS _days
+                 FROM (SELECT *, %1$s - lag(%1$s) OVER (PARTITION BY _file, _day, %1$s IS NULL ORDER BY _row) AS _step
+                   FROM (SELECT *, %2$s AS _day FROM %3$s) AS dated) AS stepped) AS timed WHERE true""".formatted(terms.time(), terms.day(), rows))
                 .orElse(rows);
     }
 

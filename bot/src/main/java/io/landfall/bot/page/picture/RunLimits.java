@@ -9,24 +9,6 @@ import java.util.Optional;
 
 /** Reads the limits that one run was judged by, and its exceedances, as the SQL step has stored them. */
 public final class RunLimits {
-    /** The newer columns are read as JSON, since a table that only 1.2 or 1.3 has written lacks some. */
-    private static final String LIMITS = """
-            WITH _found AS (SELECT number, column_name, at_least, at_most, seconds, coalesce(phase, ''), verdict, exceedances, _new.*
-              FROM %s AS _limit, jsonb_to_record(to_jsonb(_limit))
-              AS _new(allowed_gap_s float8, worst float8, measured_share float8, longest_gap_s float8, at_least_formula text, at_most_formula text,
-                worst_row bigint, worst_s float8)
-              WHERE %s)
-            SELECT *, ((%s)::jsonb ->> worst_row::text)::float8 FROM _found ORDER BY number""";
-
-    private static final String EXCEEDANCES = """
-            WITH _found AS (SELECT * FROM %s WHERE %s ORDER BY from_row, number LIMIT ?),
-            _times AS MATERIALIZED (
-              SELECT jsonb_object_agg(_row, %s) AS x FROM %s AND _row IN (SELECT unnest(ARRAY[from_row, to_row, peak_row]) FROM _found))
-            SELECT number, column_name, peak,
-              from_row, from_s, (x ->> from_row::text)::float8,
-              to_row, to_s, (x ->> to_row::text)::float8,
-              peak_row, peak_s, (x ->> peak_row::text)::float8
-            FROM _found, _times ORDER BY from_row, number""";
 
     private final ShownRows rows;
 
@@ -91,9 +73,17 @@ public final class RunLimits {
         if (table.isEmpty()) {
             return List.of();
         }
+        // The newer columns are read as JSON, since a table that only 1.2 or 1.3 has written lacks some.
+        String sql = """
+                WITH _found AS (SELECT number, column_name, at_least, at_most, seconds, coalesce(phase, ''), verdict, exceedances, _new.*
+                  FROM %s AS _limit, jsonb_to_record(to_jsonb(_limit))
+                  AS _new(allowed_gap_s float8, worst float8, measured_share float8, longest_gap_s float8, at_least_formula text, at_most_formula text,
+                    worst_row bigint, worst_s float8)
+                  WHERE %s)
+                SELECT *, ((%s)::jsonb ->> worst_row::text)::float8 FROM _found ORDER BY number""".formatted(table.get(), rows.files().condition(), clock);
         return rows.queries()
                 .rows(
-                        LIMITS.formatted(table.get(), rows.files().condition(), clock),
+                        sql,
                         row -> new Judged(
                                 row.getLong(1),
                                 row.getString(2),
@@ -119,9 +109,18 @@ public final class RunLimits {
         if (table.isEmpty()) {
             return List.of();
         }
+        String sql = """
+                WITH _found AS (SELECT * FROM %s WHERE %s ORDER BY from_row, number LIMIT ?),
+                _times AS MATERIALIZED (
+                  SELECT jsonb_object_agg(_row, %s) AS x FROM %s AND _row IN (SELECT unnest(ARRAY[from_row, to_row, peak_row]) FROM _found))
+                SELECT number, column_name, peak,
+                  from_row, from_s, (x ->> from_row::text)::float8,
+                  to_row, to_s, (x ->> to_row::text)::float8,
+                  peak_row, peak_s, (x ->> peak_row::text)::float8
+                FROM _found, _times ORDER BY from_row, number""".formatted(table.get(), rows.files().condition(), rows.time(), rows.source());
         return rows.queries()
                 .rows(
-                        EXCEEDANCES.formatted(table.get(), rows.files().condition(), rows.time(), rows.source()),
+                        sql,
                         row -> new Exceedance(
                                 row.getLong(1),
                                 row.getString(2),

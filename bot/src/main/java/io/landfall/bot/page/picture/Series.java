@@ -13,17 +13,6 @@ final class Series {
     /** About one for each pixel. */
     static final int STEPS = 1_000;
 
-    /** A rejected row may have no valid time. It takes that of the stored row before it, or else of the first one. */
-    private static final String MARKS = """
-            WITH _rejected AS (SELECT _file, _row, line FROM landfall.rejects WHERE dataset = ? AND %s),
-            _numbered AS (
-              SELECT *, greatest(1, count(x) OVER (PARTITION BY _file ORDER BY _row ROWS UNBOUNDED PRECEDING)) AS place
-              FROM (SELECT _file, _row, %s AS x, NULL::bigint AS line FROM %s AND _file IN (SELECT _file FROM _rejected)
-                    UNION ALL SELECT _file, _row, NULL, coalesce(line, _row) FROM _rejected) AS mixed),
-            _placed AS (
-              SELECT max(x) AS x, count(line) AS rows, min(line) AS line FROM _numbered GROUP BY _file, place HAVING count(line) > 0)
-            SELECT min(x), sum(rows), min(line) FROM _placed WHERE x BETWEEN ? AND ? GROUP BY floor((x - ?) / ?) ORDER BY 1""";
-
     private final ShownRows rows;
     private final Field axis;
 
@@ -97,9 +86,19 @@ final class Series {
     }
 
     List<Mark> rejected(Span span) throws SQLException {
+        // A rejected row may have no valid time. It takes that of the stored row before it, or else of the first one.
+        String sql = """
+                WITH _rejected AS (SELECT _file, _row, line FROM landfall.rejects WHERE dataset = ? AND %s),
+                _numbered AS (
+                  SELECT *, greatest(1, count(x) OVER (PARTITION BY _file ORDER BY _row ROWS UNBOUNDED PRECEDING)) AS place
+                  FROM (SELECT _file, _row, %s AS x, NULL::bigint AS line FROM %s AND _file IN (SELECT _file FROM _rejected)
+                        UNION ALL SELECT _file, _row, NULL, coalesce(line, _row) FROM _rejected) AS mixed),
+                _placed AS (
+                  SELECT max(x) AS x, count(line) AS rows, min(line) AS line FROM _numbered GROUP BY _file, place HAVING count(line) > 0)
+                SELECT min(x), sum(rows), min(line) FROM _placed WHERE x BETWEEN ? AND ? GROUP BY floor((x - ?) / ?) ORDER BY 1""".formatted(rows.files().condition(), axis.coordinate(), rows.source());
         return rows.queries()
                 .rows(
-                        MARKS.formatted(rows.files().condition(), axis.coordinate(), rows.source()),
+                        sql,
                         row -> new Mark(row.getDouble(1), row.getLong(2), row.getLong(3)),
                         rows.contract().dataset(),
                         span.from(),

@@ -138,7 +138,7 @@ public final class WebCommands implements EventReaction, WebFeature {
     /** The same for work that the worker does in the place of the job. */
     public void answer(Context context, CompletableFuture<Message> work) throws IOException, InterruptedException {
         answerFrom(context, id -> {
-            CompletableFuture<Message> unused = work.whenComplete((done, failure) -> results.complete(new CommandResult(
+            CompletableFuture<Message> _ = work.whenComplete((done, failure) -> results.complete(new CommandResult(
                     id,
                     failure == null ? Outcome.DONE : Outcome.REFUSED,
                     failure == null ? done : NoAnswerException.of(failure).coded(),

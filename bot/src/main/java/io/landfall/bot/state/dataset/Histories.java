@@ -89,14 +89,13 @@ public final class Histories implements EventReaction {
     }
 
     private static Optional<FileRef> finished(EventData data) {
-        if (data instanceof EventData.FileSealed event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileFailed event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileCorrected event) {
-            return Optional.of(event.file());
-        }
-        return data instanceof EventData.FileWithdrawn event ? Optional.of(event.file()) : Optional.empty();
+        return switch (data) {
+            case EventData.FileSealed event -> Optional.of(event.file());
+            case EventData.FileFailed event -> Optional.of(event.file());
+            case EventData.FileCorrected event -> Optional.of(event.file());
+            case EventData.FileWithdrawn event -> Optional.of(event.file());
+            default -> Optional.empty();
+        };
     }
 
     private void wake(String dataset) {

@@ -112,32 +112,21 @@ public record FileState(
 
     /** The file that an event is about, if it is about one. */
     public static Optional<FileRef> subject(EventData data) {
-        if (data instanceof EventData.FileArrived event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileLanded event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileProgress event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileValidated event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FilePreprocessed event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileSealed event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileCleared event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileFailed event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileCorrected event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.FileWithdrawn event) {
-            return Optional.of(event.file());
-        } else if (data instanceof EventData.ReportReady event) {
-            return event.file();
-        } else if (data instanceof EventData.ReportFailed event) {
-            return event.file();
-        }
-        return Optional.empty();
+        return switch (data) {
+            case EventData.FileArrived event -> Optional.of(event.file());
+            case EventData.FileLanded event -> Optional.of(event.file());
+            case EventData.FileProgress event -> Optional.of(event.file());
+            case EventData.FileValidated event -> Optional.of(event.file());
+            case EventData.FilePreprocessed event -> Optional.of(event.file());
+            case EventData.FileSealed event -> Optional.of(event.file());
+            case EventData.FileCleared event -> Optional.of(event.file());
+            case EventData.FileFailed event -> Optional.of(event.file());
+            case EventData.FileCorrected event -> Optional.of(event.file());
+            case EventData.FileWithdrawn event -> Optional.of(event.file());
+            case EventData.ReportReady event -> event.file();
+            case EventData.ReportFailed event -> event.file();
+            default -> Optional.empty();
+        };
     }
 
     public FileState apply(StageEvent event) {

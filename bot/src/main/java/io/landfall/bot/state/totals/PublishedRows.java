@@ -26,13 +26,6 @@ import java.util.stream.IntStream;
 record PublishedRows(
         PublishedTable published, String table, Map<String, File> files, boolean areChosen, boolean lacksFiles)
         implements DatasetRows {
-    private static final String FILES = """
-            SELECT _file, file_id || '-g' || generation, f.name, sealed_at,
-                   array_remove(array_agg(p.name), NULL), array_remove(array_agg(p.value), NULL)
-            FROM landfall.files f LEFT JOIN landfall.parameters p USING (_file)
-            WHERE dataset = ? AND status = 'sealed' AND %s GROUP BY 1, 2, 3, 4""";
-    private static final String MISSING =
-            "SELECT 1 FROM landfall.files WHERE dataset = '%s' AND (status = 'unpublished' OR (status = 'expired' AND %s)) LIMIT 1";
     private static final String NO_TABLE = "(SELECT 0 AS _file, 0 AS _row WHERE false) AS nothing";
 
     static PublishedRows of(Queries queries, DatasetContract contract, Optional<FileRef> file) {
@@ -41,13 +34,16 @@ record PublishedRows(
                     .orElseGet(() -> new PublishedTable(queries, TotalRules.of(contract), NO_TABLE, List.of()));
             String chosen =
                     PublishedFiles.read(queries, contract.dataset(), file).condition();
-            Map<String, File> files = queries
-                    .rows(
-                            FILES.formatted(chosen),
-                            row -> Map.entry(row.getString(1), file(row, contract)),
-                            contract.dataset())
-                    .stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            String query = """
+                    SELECT _file, file_id || '-g' || generation, f.name, sealed_at,
+                           array_remove(array_agg(p.name), NULL), array_remove(array_agg(p.value), NULL)
+                    FROM landfall.files f LEFT JOIN landfall.parameters p USING (_file)
+                    WHERE dataset = ? AND status = 'sealed' AND %s GROUP BY 1, 2, 3, 4""".formatted(chosen);
+            Map<String, File> files =
+                    queries
+                            .rows(query, row -> Map.entry(row.getString(1), file(row, contract)), contract.dataset())
+                            .stream()
+                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
             return new PublishedRows(
                     table,
                     "(SELECT * FROM " + table.name() + " WHERE " + chosen + ") AS stored",
@@ -63,8 +59,10 @@ record PublishedRows(
     static PublishedRows whole(Queries queries, DatasetContract contract) {
         PublishedRows rows = of(queries, contract, Optional.empty());
         boolean expiresEarly = contract.arrival().publish().last().isPresent();
-        boolean lacksFiles = !rows.select(MISSING.formatted(contract.dataset(), expiresEarly))
-                .isEmpty();
+        String sql =
+                "SELECT 1 FROM landfall.files WHERE dataset = '%s' AND (status = 'unpublished' OR (status = 'expired' AND %s)) LIMIT 1"
+                        .formatted(contract.dataset(), expiresEarly);
+        boolean lacksFiles = !rows.select(sql).isEmpty();
         return new PublishedRows(rows.published, rows.table, rows.files, false, lacksFiles);
     }
 

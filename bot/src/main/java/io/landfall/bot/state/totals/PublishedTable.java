@@ -40,9 +40,6 @@ public record PublishedTable(Queries queries, TotalRules rules, String name, Lis
             LEFT JOIN landfall._columns ON table_name = ? AND name = attname::text COLLATE "default"
             WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped AND attname NOT IN ('_file', '_row')
             ORDER BY attnum""";
-    private static final String SNAPSHOT_DAY = """
-            ((SELECT jsonb_object_agg(v._file, v.as_of::date) FROM landfall._versions v JOIN landfall.files f USING (_file)
-              WHERE f.dataset = '%s') ->> _file::text)::timestamp""";
 
     /** Empty if the dataset has no table yet. */
     public static Optional<PublishedTable> find(Queries queries, DatasetContract contract) throws SQLException {
@@ -94,7 +91,9 @@ public record PublishedTable(Queries queries, TotalRules rules, String name, Lis
     /** The term for the local time of a row by a column; for snapshots, the day of its version. */
     public Optional<String> time(Optional<String> column) {
         if (rules.isSnapshots()) {
-            return Optional.of(SNAPSHOT_DAY.formatted(rules.contract().dataset()));
+            return Optional.of("""
+                    ((SELECT jsonb_object_agg(v._file, v.as_of::date) FROM landfall._versions v JOIN landfall.files f USING (_file)
+                      WHERE f.dataset = '%s') ->> _file::text)::timestamp""".formatted(rules.contract().dataset()));
         }
         return column.flatMap(own -> values(
                 own,

@@ -26,14 +26,6 @@ import java.util.stream.Stream;
 /** Adds up one number of some rows in PostgreSQL. All totals of the page and of receipts come from here. */
 public final class RowTotals {
 
-    private static final String WITH_FILES = """
-            SELECT cells.*, coalesce(file_id, '') AS file_id, coalesce(sender.value, '') AS sender,
-                   coalesce(arrived_at, sealed_at, now()) AS arrived, rejected,
-                   coalesce(file_id || '-g' || generation, '') AS file_key
-            FROM (%s) AS cells (_file)
-            LEFT JOIN landfall.files USING (_file)
-            LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""";
-
     private final PublishedTable table;
     private final String condition;
     private final Optional<String> time;
@@ -98,7 +90,13 @@ public final class RowTotals {
             keys.add(dated); // a file may have the forms of several periods
         }
         PartQuery query = new PartQuery(keys, inputs);
-        String sql = WITH_FILES.formatted(query.sql(table.name() + " WHERE " + condition));
+        String sql = """
+                SELECT cells.*, coalesce(file_id, '') AS file_id, coalesce(sender.value, '') AS sender,
+                       coalesce(arrived_at, sealed_at, now()) AS arrived, rejected,
+                       coalesce(file_id || '-g' || generation, '') AS file_key
+                FROM (%s) AS cells (_file)
+                LEFT JOIN landfall.files USING (_file)
+                LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""".formatted(query.sql(table.name() + " WHERE " + condition));
         return new Summed(
                 rules, measure, units, refusal, table.queries().rows(sql, row -> cell(query, row), Senders.PARAMETER));
     }

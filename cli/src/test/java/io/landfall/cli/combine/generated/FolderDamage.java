@@ -56,15 +56,23 @@ enum FolderDamage {
                 right.versions().stream()
                         .filter(each -> this != REVIVE_ROWS || !each.equals(version))
                         .map(each -> ending(each, right.ended(each.id()))));
-        if (this == END_A_ROW) {
-            long[] counting = LongStream.rangeClosed(1, version.stored().rows())
-                    .filter(row -> !right.ended(version.id()).contains(row))
-                    .toArray();
-            apply(state, List.of(), Stream.of(ending(version, RowSet.of(counting[random.nextInt(counting.length)]))));
-        } else if (this == LOSE_A_FILE) {
-            apply(state, List.of(version.with(version.decision().to(Decision.Status.REPLACED, ""))), Stream.empty());
-        } else if (this == COUNT_A_FILE_TWICE) {
-            apply(state, List.of(twin(version)), Stream.empty());
+        switch (this) {
+            case END_A_ROW -> {
+                long[] counting = LongStream.rangeClosed(1, version.stored().rows())
+                        .filter(row -> !right.ended(version.id()).contains(row))
+                        .toArray();
+                apply(
+                        state,
+                        List.of(),
+                        Stream.of(ending(version, RowSet.of(counting[random.nextInt(counting.length)]))));
+            }
+            case LOSE_A_FILE ->
+                apply(
+                        state,
+                        List.of(version.with(version.decision().to(Decision.Status.REPLACED, ""))),
+                        Stream.empty());
+            case COUNT_A_FILE_TWICE -> apply(state, List.of(twin(version)), Stream.empty());
+            default -> {}
         }
         return Optional.of(state);
     }

@@ -4,6 +4,7 @@ import io.landfall.cli.combine.generated.Line.Role;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ final class FolderSheets {
         add(columns, plan.story == Story.STOCK ? Field.PRICE : Field.QUANTITY, plan.has(FolderHabit.SECOND_FIGURE));
         columns.add(plan.story.figure());
         add(columns, Field.COMMENT, plan.has(FolderHabit.PENDING_ROWS));
-        return columns;
+        return Collections.unmodifiableList(columns);
     }
 
     Sheet sheet(Delivery file, String title) {

@@ -19,6 +19,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,7 +148,7 @@ final class FileTables {
         if (!status.equals("unpublished")) {
             queries.updateEach("INSERT INTO landfall.parameters VALUES (?, ?, ?)", parameters);
         }
-        return numbers;
+        return Collections.unmodifiableMap(numbers);
     }
 
     private void unlistEmpty(Stream<String> fileIds) throws SQLException {

@@ -177,10 +177,11 @@ public final class LocalParts implements AutoCloseable {
 
     /** A select list for reading columns as Java objects, whose day ends before 24:00. */
     public static String forJava(Collection<String> names, Map<String, String> types) {
-        String time = "if(%1$s = TIME '24:00:00', TIME '23:59:59.999999', %1$s) AS %1$s";
         return names.stream()
-                .map(name ->
-                        "TIME".equals(types.get(name)) ? time.formatted(Queries.quoted(name)) : Queries.quoted(name))
+                .map(name -> "TIME".equals(types.get(name))
+                        ? "if(%1$s = TIME '24:00:00', TIME '23:59:59.999999', %1$s) AS %1$s"
+                                .formatted(Queries.quoted(name))
+                        : Queries.quoted(name))
                 .collect(Collectors.joining(", "));
     }
 

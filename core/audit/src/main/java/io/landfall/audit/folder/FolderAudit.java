@@ -5,6 +5,7 @@ import io.landfall.audit.folder.Successors.Proof;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class FolderAudit {
             findings.add(FolderFinding.of(Kind.LOST, file, "", lost.stream()));
         }
         findings.removeIf(finding -> finding.rows() == 0);
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private void search(FolderRows columns) {

@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.text.Glob;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 
@@ -82,7 +83,7 @@ final class FilePatternsParser {
             }
             globs.add(glob);
         }
-        return globs;
+        return Collections.unmodifiableList(globs);
     }
 
     private static String glob(ContractDocument document, ContractProblems problems, JsonPointer place) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ final class ReadingRulesParser {
         for (int i = 0; i < columns.size(); i++) {
             entry(key.property(), ofColumns.get(i), Optional.of(columns.get(i))).ifPresent(entries::add);
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     private Optional<KeyEntry> entry(String property, CustomProperties properties, Optional<Column> owner) {

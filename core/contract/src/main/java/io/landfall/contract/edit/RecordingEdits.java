@@ -10,6 +10,7 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class RecordingEdits {
                 value.put("unit", elapsed.declaredUnit());
             }
         });
-        return value;
+        return Collections.unmodifiableMap(value);
     }
 
     /** That value for people. */

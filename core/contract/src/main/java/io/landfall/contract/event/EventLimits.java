@@ -5,6 +5,7 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,6 @@ final class EventLimits {
                         .thenComparing(Map.Entry.comparingByKey()))
                 .forEach(rule ->
                         most.merge(most.size() < RULES - 1 ? rule.getKey() : OTHER_RULES, rule.getValue(), Long::sum));
-        return most;
+        return Collections.unmodifiableMap(most);
     }
 }

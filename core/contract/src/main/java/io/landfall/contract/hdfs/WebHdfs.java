@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,7 +81,7 @@ public final class WebHdfs {
                     status.path("length").asLong(),
                     Instant.ofEpochMilli(status.path("modificationTime").asLong())));
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     /** When a file or folder was changed last; empty if it does not exist. */

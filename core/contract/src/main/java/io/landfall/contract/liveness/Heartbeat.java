@@ -94,7 +94,7 @@ public final class Heartbeat {
                 return Optional.of("the thread " + thread.getName() + " has ended");
             }
             long before = cpuNanos;
-            cpuNanos = threads.getThreadCpuTime(thread.getId());
+            cpuNanos = threads.getThreadCpuTime(thread.threadId());
             boolean waits = state == Thread.State.WAITING || state == Thread.State.BLOCKED;
             stalledBeats = waits && cpuNanos == before ? stalledBeats + 1 : 0;
             return stalledBeats < MAX_STALLED_BEATS

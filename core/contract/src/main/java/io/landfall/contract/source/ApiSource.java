@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,7 +119,7 @@ public record ApiSource(
             LocalDate end = length.next(first).minusDays(1);
             pieces.add(new Piece(length.name(first), first, end.isBefore(newest) ? end : newest, end.isBefore(newest)));
         }
-        return pieces;
+        return Collections.unmodifiableList(pieces);
     }
 
     /** When the interval began that a time lies in. */

@@ -18,23 +18,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** File rules of small, valid contracts; {@link FileProblemsTest} tests invalid ones. */
 class FileContractTest {
-    private static final String TABLE = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: small
-            version: 1.0.0
-            status: draft
-            schema:
-              - name: rows
-                quality: %s
-                properties: %s
-            customProperties: %s
-            """;
     private static final String ONE_COLUMN = "[{name: a, logicalType: number}]";
 
     /** A contract with these lists, in YAML's flow style. */
     static String contract(String quality, String columns, String properties) {
-        return TABLE.formatted(quality, columns, properties);
+        return """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: small
+                version: 1.0.0
+                status: draft
+                schema:
+                  - name: rows
+                    quality: %s
+                    properties: %s
+                customProperties: %s
+                """.formatted(quality, columns, properties);
     }
 
     /** A contract with one property. */

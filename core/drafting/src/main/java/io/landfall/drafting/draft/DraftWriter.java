@@ -18,6 +18,7 @@ import io.landfall.drafting.value.ColumnDraft.Values;
 import io.landfall.reading.layout.TitleUnit;
 import io.landfall.reading.row.HeaderKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -308,7 +309,7 @@ final class DraftWriter {
                 companion.keys().forEach(key -> lines.add("            - {key: " + text(key) + "}"));
             }
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static String list(List<String> texts) {

@@ -114,7 +114,7 @@ public final class DraftChannels {
             }
         });
         List<String> best = ranks.keySet().stream()
-                .sorted(Comparator.comparing(name -> -ranks.getOrDefault(name, 0)))
+                .sorted(Comparator.comparingInt(name -> -ranks.getOrDefault(name, 0)))
                 .limit(Recording.DEFAULT_PLOTS)
                 .toList();
         return ranks.keySet().stream().filter(best::contains).toList();

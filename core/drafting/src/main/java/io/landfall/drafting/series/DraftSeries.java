@@ -200,7 +200,7 @@ public final class DraftSeries {
         if (key.isStated()) {
             Collections.reverse(all); // with equal scores, the stated key decides
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     private SeriesCandidate candidate(Kind kind, boolean isComplete, DraftSenders whose) {

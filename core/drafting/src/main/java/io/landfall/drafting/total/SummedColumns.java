@@ -27,6 +27,7 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -264,13 +265,13 @@ public final class SummedColumns {
             return List.of();
         }
         if (!sums.stream().allMatch(SummedColumns::accompaniesAmount) || numbers.size() > SampledNumbers.MAX_NUMBERS) {
-            return sums;
+            return Collections.unmodifiableList(sums);
         }
         List<ColumnDraft> others = numbersWhere(column -> !sums.contains(column) && mayBeAmount(column));
         if (rules.time().isPresent() && !rules.isSnapshots()) {
             sums.addAll(byValues(others, !sums.isEmpty()));
         }
-        return wouldLeadWrongly(sums, others) ? List.of() : sums;
+        return wouldLeadWrongly(sums, others) ? List.of() : Collections.unmodifiableList(sums);
     }
 
     private boolean haveOnlyWords(List<ColumnDraft> sums) {

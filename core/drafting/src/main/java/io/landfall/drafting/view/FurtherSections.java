@@ -16,6 +16,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.reading.layout.SectionChoice;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class FurtherSections {
         edits.add(Edit.of("", Attribute.FIXED_FORM, form(lines)));
         edits.add(Edit.of("", Attribute.FORM_SECTIONS, sections()));
         edits.add(Edit.of("", Attribute.FORM_VERSIONS, versions(lines, month)));
-        return edits;
+        return Collections.unmodifiableList(edits);
     }
 
     private ObjectNode form(List<String> lines) {

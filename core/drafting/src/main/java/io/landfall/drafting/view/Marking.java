@@ -69,7 +69,7 @@ final class Marking {
             }
         }
         derive(kept);
-        return problems;
+        return List.copyOf(problems);
     }
 
     private static boolean changesOrientation(Pointing pointing) {

@@ -25,6 +25,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,7 +174,7 @@ final class PointedContract {
                     .filter(before -> !before.isUnset())
                     .orElse(Edit.of("", Attribute.SENDERS, "")));
         }
-        return dropping;
+        return Collections.unmodifiableList(dropping);
     }
 
     private boolean isUnsaved(String column) {

@@ -10,6 +10,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +121,7 @@ class AnySpellingTest {
                 more.put(e.question().orElseThrow().id(), choice.value());
                 all.addAll(readings(contract, content, more));
             }
-            return all;
+            return Collections.unmodifiableList(all);
         }
     }
 }

@@ -26,14 +26,11 @@ class BinaryWorkbookTest {
         byte[] bytes = new byte[127];
         ByteBuffer data = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         for (Object field : fields) {
-            if (field instanceof Integer number) {
-                data.putInt(number);
-            } else if (field instanceof Double number) {
-                data.putDouble(number);
-            } else if (field instanceof String text) {
-                data.putInt(text.length()).put(text.getBytes(StandardCharsets.UTF_16LE));
-            } else {
-                data.put((byte[]) field);
+            switch (field) {
+                case Integer number -> data.putInt(number);
+                case Double number -> data.putDouble(number);
+                case String text -> data.putInt(text.length()).put(text.getBytes(StandardCharsets.UTF_16LE));
+                default -> data.put((byte[]) field);
             }
         }
         part.writeBytes(new byte[] {(byte) (type | 0x80), (byte) (type >> 7), (byte) data.position()});

@@ -13,15 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs whose channel has another unit. The expected values follow from the definitions of the units. */
 class FieldUnitsTest {
     private static DatasetContract contract(String header, String unit, String... more) {
+        Stream<String> usual =
+                Stream.of("reading: ask", "series: additions", "report: {form: recording-summary, columns: {time: t}}");
         String columns = """
                 {name: t, logicalType: number}, {name: n, logicalType: number},
                 {name: x, physicalName: '%s', logicalType: number, logicalTypeOptions: {maximum: 5000},
-                 customProperties: [{property: landfall.unit, value: '%s'}]}""";
-        Stream<String> usual =
-                Stream.of("reading: ask", "series: additions", "report: {form: recording-summary, columns: {time: t}}");
-        return Reading.contract(
-                columns.formatted(header, unit),
-                Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+                 customProperties: [{property: landfall.unit, value: '%s'}]}""".formatted(header, unit);
+        return Reading.contract(columns, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -65,12 +63,10 @@ class FieldUnitsTest {
     @CsvSource({"Inlet (bar), bar, Inlet (kPa)", "alt_m, m, alt_ft"})
     void doesNotOfferAnotherChannelAsANewName(String header, String unit, String found) throws IOException {
         String columns = """
-        {name: t, logicalType: number},
-        {name: x, physicalName: '%s', logicalType: number, customProperties: [{property: landfall.unit, value: '%s'}]}""";
-        DatasetContract withoutSeries = Reading.contract(
-                columns.formatted(header, unit),
-                "reading: ask",
-                "report: {form: recording-summary, columns: {time: t}}");
+                {name: t, logicalType: number},
+                {name: x, physicalName: '%s', logicalType: number, customProperties: [{property: landfall.unit, value: '%s'}]}""".formatted(header, unit);
+        DatasetContract withoutSeries =
+                Reading.contract(columns, "reading: ask", "report: {form: recording-summary, columns: {time: t}}");
 
         assertThat(Reading.answered(withoutSeries, "t," + found + "\n0,100\n1,700\n", 1)
                         .rows())

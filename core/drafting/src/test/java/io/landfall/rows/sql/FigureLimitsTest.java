@@ -376,8 +376,9 @@ class FigureLimitsTest {
     /** With a computed column that has a limit. */
     private static DatasetContract withColumn(String formula, String limit) {
         String column =
-                ", {name: x, logicalType: number, customProperties: [{property: landfall.formula, value: '%s'}]}";
-        return Reading.contract(COLUMNS + column.formatted(formula), REPORT, "limits: [{column: x, " + limit + "}]");
+                ", {name: x, logicalType: number, customProperties: [{property: landfall.formula, value: '%s'}]}"
+                        .formatted(formula);
+        return Reading.contract(COLUMNS + column, REPORT, "limits: [{column: x, " + limit + "}]");
     }
 
     private static Run evaluate(String limits, Map<String, String> parameters, IntFunction<String> row)

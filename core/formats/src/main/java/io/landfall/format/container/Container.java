@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -234,7 +235,7 @@ public final class Container implements Closeable {
         for (int i = 0; i < members.size(); i++) {
             entries.add(new Entry(i, members.get(i).name()));
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     /**

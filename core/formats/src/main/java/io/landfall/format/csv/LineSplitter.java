@@ -3,6 +3,7 @@ package io.landfall.format.csv;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -58,7 +59,7 @@ public final class LineSplitter {
             from = to;
         }
         cells.add(line.substring(from).strip());
-        return cells;
+        return Collections.unmodifiableList(cells);
     }
 
     private static List<String> loose(String line, char delimiter, IntPredicate isPadding) {

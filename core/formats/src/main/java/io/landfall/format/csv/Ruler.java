@@ -2,6 +2,7 @@ package io.landfall.format.csv;
 
 import io.landfall.contract.reading.Syntax;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class Ruler {
             from = to;
         }
         cells.add(line.substring(from).strip());
-        return cells;
+        return Collections.unmodifiableList(cells);
     }
 
     /** It ends with a space. */

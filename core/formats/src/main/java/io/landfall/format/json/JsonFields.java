@@ -7,6 +7,7 @@ import io.landfall.format.record.RecordSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class JsonFields implements RecordSink {
                 names.add(name);
             }
         });
-        return names;
+        return Collections.unmodifiableList(names);
     }
 
     @Override

@@ -102,16 +102,14 @@ final class ParquetValueConverter extends PrimitiveConverter {
 
     private void integer(long value) {
         LogicalTypeAnnotation type = logical.orElse(null);
-        if (type instanceof DecimalLogicalTypeAnnotation decimal) {
-            decimal(BigInteger.valueOf(value), decimal.getScale());
-        } else if (type instanceof DateLogicalTypeAnnotation) {
-            EpochTimes.date(record, value);
-        } else if (type instanceof TimeLogicalTypeAnnotation time) {
-            EpochTimes.time(record, value, 1_000_000_000 / perSecond(time.getUnit()));
-        } else if (type instanceof TimestampLogicalTypeAnnotation timestamp) {
-            EpochTimes.timestamp(record, value, perSecond(timestamp.getUnit()), timestamp.isAdjustedToUTC());
-        } else {
-            record.number(Long.toString(value));
+        switch (type) {
+            case DecimalLogicalTypeAnnotation decimal -> decimal(BigInteger.valueOf(value), decimal.getScale());
+            case DateLogicalTypeAnnotation _ -> EpochTimes.date(record, value);
+            case TimeLogicalTypeAnnotation time ->
+                EpochTimes.time(record, value, 1_000_000_000 / perSecond(time.getUnit()));
+            case TimestampLogicalTypeAnnotation timestamp ->
+                EpochTimes.timestamp(record, value, perSecond(timestamp.getUnit()), timestamp.isAdjustedToUTC());
+            case null, default -> record.number(Long.toString(value));
         }
     }
 

@@ -313,7 +313,7 @@ final class XlsRecords {
 
     private void formula(FormulaRecord formula, String result) throws IOException {
         book.formula(isSum(formula));
-        switch (formula.getCachedResultTypeEnum()) {
+        switch (formula.getCachedResultType()) {
             case NUMERIC -> number(formula.getValue(), formula);
             case STRING -> {
                 if (result.isEmpty() && !isCalculated && oldCharset.isEmpty() && !hasEmptyText(formula)) {

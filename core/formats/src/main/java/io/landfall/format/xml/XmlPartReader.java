@@ -191,13 +191,14 @@ public final class XmlPartReader implements Closeable {
             }
             int event = reader.next();
             in.released();
-            if (event == XMLStreamConstants.START_ELEMENT) {
-                depth++;
-                learnTag();
-            } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
-                learn("", reader.getPITarget());
-            } else if (event == XMLStreamConstants.END_ELEMENT) {
-                depth--;
+            switch (event) {
+                case XMLStreamConstants.START_ELEMENT -> {
+                    depth++;
+                    learnTag();
+                }
+                case XMLStreamConstants.PROCESSING_INSTRUCTION -> learn("", reader.getPITarget());
+                case XMLStreamConstants.END_ELEMENT -> depth--;
+                default -> {}
             }
             if (depth > MAX_DEPTH || names > MAX_NAMES) {
                 throw new IOException("its XML has more than " + MAX_DEPTH + " levels or " + MAX_NAMES + " names");

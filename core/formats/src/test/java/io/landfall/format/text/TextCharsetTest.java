@@ -173,6 +173,7 @@ class TextCharsetTest {
         assertThat(refused[2]).isLessThanOrEqualTo(askedOf[2] / 50);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the languages are constants
     private static List<String> plan(String[] words, List<String> charsets) {
         List<String> plan = new ArrayList<>(charsets);
         if (words != ENGLISH) {

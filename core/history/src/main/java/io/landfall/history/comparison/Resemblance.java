@@ -9,6 +9,7 @@ import io.landfall.rows.stored.RowShape;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -106,7 +107,7 @@ final class Resemblance {
             return List.of();
         }
         samples.put(version.stored().file(), sample, (BYTES_PER_ROW + (long) Integer.BYTES * columns) * sample.size());
-        return sample;
+        return Collections.unmodifiableList(sample);
     }
 
     private List<int[]> rows(Block block) {

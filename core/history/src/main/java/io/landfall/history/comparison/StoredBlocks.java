@@ -28,6 +28,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -152,7 +153,7 @@ final class StoredBlocks {
                 all.values().stream()
                         .mapToLong(bounds -> BYTES_PER_ENTRY + bounds.weight())
                         .sum());
-        return all;
+        return Collections.unmodifiableMap(all);
     }
 
     /** The arriving entries are in the ledger now. Summaries with the bounds of keys stay, since each search needs them. */

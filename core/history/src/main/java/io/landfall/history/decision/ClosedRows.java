@@ -13,6 +13,7 @@ import io.landfall.history.decision.VersionRows.Selection;
 import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ final class ClosedRows {
                 moves.add(new Move(period, effects.withLastDates(effect, before, fork, slice -> period)));
             }
         }
-        return moves;
+        return Collections.unmodifiableList(moves);
     }
 
     /** All rows that count in a period, as if they were added, with all their totals. */

@@ -201,54 +201,48 @@ public final class Decide {
     }
 
     private void take(Pending pending, Step step, Change.Cause cause) throws IOException, ImpossibleStepException {
-        if (step instanceof Step.Arrive arrive) {
-            sightings.arrive(pending, arrive);
-        } else if (step instanceof Step.Repeat repeat) {
-            sightings.repeat(pending, repeat);
-        } else if (step instanceof Step.Reread reread) {
-            sightings.reread(pending, requireKept(pending, reread.id()), reread.version());
-        } else if (step instanceof Step.Close close) {
-            Sightings.close(pending, close);
-        } else if (step instanceof Step.Presence presence) {
-            sightings.presence(pending, presence, cause.at());
-        } else if (step instanceof Step.Recompare recompare) {
-            recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
-        } else if (step instanceof Step.Review review) {
-            admission.review(pending, requireKept(pending, review.version()).id(), review.lasting());
-        } else {
-            intervene(pending, step);
+        switch (step) {
+            case Step.Arrive arrive -> sightings.arrive(pending, arrive);
+            case Step.Repeat repeat -> sightings.repeat(pending, repeat);
+            case Step.Reread reread -> sightings.reread(pending, requireKept(pending, reread.id()), reread.version());
+            case Step.Close close -> Sightings.close(pending, close);
+            case Step.Presence presence -> sightings.presence(pending, presence, cause.at());
+            case Step.Recompare recompare ->
+                recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
+            case Step.Review review ->
+                admission.review(pending, requireKept(pending, review.version()).id(), review.lasting());
+            default -> intervene(pending, step);
         }
     }
 
     private void intervene(Pending pending, Step step) throws IOException, ImpossibleStepException {
-        if (step instanceof Step.Reply reply) {
-            requireKept(pending, reply.version());
-            admission.reply(pending, reply);
-        } else if (step instanceof Step.Ask ask) {
-            pending.find(ask.version()).ifPresent(version -> LostCorrections.ask(pending, version));
-        } else if (step instanceof Step.Confirm confirm) {
-            admission.confirm(pending, confirm.version());
-        } else if (step instanceof Step.Replace replace) {
-            interventions.replace(
-                    pending, requireKept(pending, replace.version()), requireKept(pending, replace.other()));
-        } else if (step instanceof Step.Restore restore) {
-            Optional<Version> erased = pending.find(restore.version()).filter(old -> old.status() == Status.ERASED);
-            if (erased.isPresent()) {
-                pending.put(Links.allowCopy(erased.get()));
-            } else {
-                interventions.restore(pending, requireKept(pending, restore.version()));
+        switch (step) {
+            case Step.Reply reply -> {
+                requireKept(pending, reply.version());
+                admission.reply(pending, reply);
             }
-        } else if (step instanceof Step.Withdraw withdraw) {
-            interventions.withdraw(pending, withdraw.path());
-        } else if (step instanceof Step.Return back) {
-            interventions.giveBack(pending, requireKept(pending, back.version()), back.how());
-        } else if (step instanceof Step.Undo undo) {
-            interventions.undo(pending, undo.change());
-        } else if (step instanceof Step.Expire expire) {
-            interventions.expire(pending, expire.before());
-        } else {
-            Step.Erase erase = (Step.Erase) step;
-            interventions.erase(pending, requireKept(pending, erase.version()), erase.status());
+            case Step.Ask ask ->
+                pending.find(ask.version()).ifPresent(version -> LostCorrections.ask(pending, version));
+            case Step.Confirm confirm -> admission.confirm(pending, confirm.version());
+            case Step.Replace replace ->
+                interventions.replace(
+                        pending, requireKept(pending, replace.version()), requireKept(pending, replace.other()));
+            case Step.Restore restore -> {
+                Optional<Version> erased = pending.find(restore.version()).filter(old -> old.status() == Status.ERASED);
+                if (erased.isPresent()) {
+                    pending.put(Links.allowCopy(erased.get()));
+                } else {
+                    interventions.restore(pending, requireKept(pending, restore.version()));
+                }
+            }
+            case Step.Withdraw withdraw -> interventions.withdraw(pending, withdraw.path());
+            case Step.Return back -> interventions.giveBack(pending, requireKept(pending, back.version()), back.how());
+            case Step.Undo undo -> interventions.undo(pending, undo.change());
+            case Step.Expire expire -> interventions.expire(pending, expire.before());
+            default -> {
+                Step.Erase erase = (Step.Erase) step;
+                interventions.erase(pending, requireKept(pending, erase.version()), erase.status());
+            }
         }
     }
 

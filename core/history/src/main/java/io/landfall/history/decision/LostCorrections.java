@@ -14,6 +14,7 @@ import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,14 +69,14 @@ public final class LostCorrections {
             }
         }
         if (!pending.mayHaveCorrected(LostCorrections::isReturned)) {
-            return found;
+            return Collections.unmodifiableList(found);
         }
         for (Version old : pending.all(other -> isReturned(other) && mayFollow(other, version))) {
             if (mayOverlap(old, version) ? !isOutdated(pending, forks, old) : isFirstToFollow(pending, old, version)) {
                 find(version, old, RowSet.ALL, sentAgain(old, version)).ifPresent(found::add);
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Its sender mends their own copy, which never had these corrections. */

@@ -13,6 +13,7 @@ import io.landfall.rows.series.Revision;
 import java.io.IOException;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -247,7 +248,7 @@ final class Overlaps {
                 found.add(new Finding(Topic.LATE, other, keys, DoubtKind.REMARK, Answer.STORE, text));
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** The counting versions that the comparisons so far could not read; the version itself if it is doubted for that. */

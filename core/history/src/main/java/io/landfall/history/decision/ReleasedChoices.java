@@ -31,7 +31,7 @@ final class ReleasedChoices {
         List<Answer> order = isSecondFormat || findings.get(0).isOnlyAccepted() ? ABOUT_STORING : ABOUT_REPLACING;
         List<Option> options = doubt.options().stream()
                 .map(option -> new Option(named(option.answer(), isSecondFormat), option.effect()))
-                .sorted(Comparator.comparing(option -> order.indexOf(option.answer())))
+                .sorted(Comparator.comparingInt(option -> order.indexOf(option.answer())))
                 .toList();
         return new Doubt(
                 doubt.topic(),

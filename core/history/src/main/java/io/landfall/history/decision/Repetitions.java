@@ -14,6 +14,7 @@ import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.series.Revision;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -250,7 +251,7 @@ final class Repetitions {
                 found.add(Finding.of(Topic.OVERLAP, other, 0, DoubtKind.CONFLICT, Answer.UPDATE));
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** An edit of rows that another version has updated would not count. Letting it win is safe unless that undoes other updates. */

@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -309,7 +310,7 @@ final class Succession {
                 found.add(before);
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Whether a version is an edit of an accepted one of its path, other than these. */

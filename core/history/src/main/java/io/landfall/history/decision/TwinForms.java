@@ -11,6 +11,7 @@ import io.landfall.reading.title.TitleColumns;
 import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +62,7 @@ final class TwinForms {
                 found.add(finding(version, other, false));
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** The senders with whom one has exchanged a form, unless a person has let forms of both count. */

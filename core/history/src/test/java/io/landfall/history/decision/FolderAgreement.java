@@ -64,7 +64,7 @@ final class FolderAgreement {
     /** Each row that counts in only one of the two datasets has a reason at a version that has the row. */
     void assertAgreesWith(PlayedDataset fresh, Map<String, Content> folder) throws Exception {
         for (Map.Entry<String, Content> file : folder.entrySet().stream()
-                .sorted(Comparator.comparing(each -> each.getValue().modified()))
+                .sorted(Comparator.comparingInt(each -> each.getValue().modified()))
                 .toList()) {
             fresh.put(file.getKey(), file.getValue(), file.getValue().modified());
         }

@@ -20,6 +20,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ public final class FormChecks {
                 isExplained
                         ? new Check(Kind.YEAR_TO_DATE, State.NOT_CHECKED, Message.of("arithmetic.wrong-input"))
                         : judge(Kind.YEAR_TO_DATE, form, results));
-        return checks;
+        return Collections.unmodifiableList(checks);
     }
 
     private Check judge(Kind kind, FormCells form, List<Result> results) {

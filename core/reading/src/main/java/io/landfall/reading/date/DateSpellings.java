@@ -10,6 +10,7 @@ import java.time.LocalTime;
 import java.time.YearMonth;
 import java.time.temporal.IsoFields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ final class DateSpellings {
             found.add(endOf(year, 12, 12));
         }
         found.sort(Comparator.comparingInt(DateInText::start));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /**

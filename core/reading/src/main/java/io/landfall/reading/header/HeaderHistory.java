@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -351,7 +352,7 @@ public final class HeaderHistory {
                 .thenComparingInt(pair -> -pair.words.weight)
                 .thenComparing(pair -> !isInPlace(pair))
                 .thenComparingInt(Pair::distance));
-        return pairs;
+        return Collections.unmodifiableList(pairs);
     }
 
     /** The header above the only dates of a table often names their period, such as "Launches 2024". */

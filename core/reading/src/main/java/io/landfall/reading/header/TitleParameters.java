@@ -88,7 +88,7 @@ public final class TitleParameters {
             items.put("title." + row.line(), HeaderKey.tidy(heading.group(1)));
         }
         items.values().removeIf(String::isEmpty);
-        return items;
+        return Collections.unmodifiableMap(items);
     }
 
     private static String uncommented(String line) {

@@ -28,6 +28,7 @@ import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.SkippedLines;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -185,7 +186,7 @@ public final class BookFinder {
         for (SheetHead block : blocks) {
             tables.add(table(entry, block));
         }
-        return tables;
+        return Collections.unmodifiableList(tables);
     }
 
     private Table table(int entry, SheetHead head) throws IOException {

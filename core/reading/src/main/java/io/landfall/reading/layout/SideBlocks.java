@@ -4,6 +4,7 @@ import io.landfall.reading.row.HeaderKey;
 import io.landfall.reading.row.Remarks;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -38,7 +39,7 @@ final class SideBlocks {
             }
             blocks.add(block);
         }
-        return blocks;
+        return Collections.unmodifiableList(blocks);
     }
 
     /** Blocks about the same items, such as a plan and its result, are different tables. */

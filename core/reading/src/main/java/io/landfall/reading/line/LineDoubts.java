@@ -11,6 +11,7 @@ import io.landfall.reading.row.CellKind;
 import io.landfall.reading.sum.Sum;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -184,7 +185,7 @@ final class LineDoubts {
             breakdowns.forEach(each -> each.total().fix(Role.NOTE));
             return List.of();
         }
-        return breakdowns;
+        return Collections.unmodifiableList(breakdowns);
     }
 
     /**

@@ -185,7 +185,7 @@ public final class Title {
         List<Cell> next = cells.stream()
                 .map(Cell::line)
                 .filter(line -> Long.signum(line - cell.line()) == direction)
-                .min(Comparator.comparing(line -> Math.abs(line - cell.line())))
+                .min(Comparator.comparingLong(line -> Math.abs(line - cell.line())))
                 .map(line -> line(line).toList())
                 .orElse(List.of());
         return next.stream()

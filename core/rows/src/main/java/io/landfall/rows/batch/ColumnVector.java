@@ -146,6 +146,7 @@ public abstract sealed class ColumnVector {
             return (int) slices[row];
         }
 
+        @SuppressWarnings("ReferenceEquality") // a slice is valid only in the same array
         public void set(int row, byte[] source, int start, int length) {
             if (own || source != bytes) {
                 setCopy(row, source, start, length);
@@ -155,6 +156,7 @@ public abstract sealed class ColumnVector {
         }
 
         /** Sets some rows to their fields, none of which is escaped. */
+        @SuppressWarnings("ReferenceEquality") // a slice is valid only in the same array
         public void setAll(byte[] source, long[] fields, int from, int to) {
             if (!own && source == bytes) {
                 System.arraycopy(fields, from, slices, from, to - from);

@@ -130,7 +130,7 @@ record HadoopStore(String root, FileSystem files, FileContext renaming) implemen
                 });
             }
 
-            /** After a seek, the DataNode would send the rest of the block. */
+            // After a seek, the DataNode would send the rest of the block.
             @Override
             void readPiece(long position, byte[] bytes) throws IOException {
                 reading(() -> {

@@ -251,8 +251,8 @@ final class PreviewQuery {
                 SELECT arg_min(_seconds, _row), min(_v), max(_v)
                 FROM (SELECT _row, _seconds, CAST(%1$s AS DOUBLE) AS _v, ntile(%2$s) OVER (ORDER BY _row) AS _tile
                   FROM _shown WHERE isfinite(CAST(%1$s AS DOUBLE)) AND isfinite(_seconds))
-                GROUP BY _tile ORDER BY _tile""";
-        return engine.texts(query.formatted(Terms.name(column.get()), POINTS)).stream()
+                GROUP BY _tile ORDER BY _tile""".formatted(Terms.name(column.get()), POINTS);
+        return engine.texts(query).stream()
                 .map(row -> new Point(number(row, 0), number(row, 1), number(row, 2)))
                 .toList();
     }
@@ -261,8 +261,8 @@ final class PreviewQuery {
         String query = """
                 SELECT _name, arg_min(_seconds, _row), arg_max(_seconds, _row)
                 FROM (SELECT _row, _seconds, %1$s AS _name, section(%1$s, _row) AS _section FROM _shown)
-                WHERE _name IS NOT NULL AND _seconds IS NOT NULL GROUP BY _name, _section ORDER BY min(_row) LIMIT %2$s""";
-        return engine.texts(query.formatted(Terms.name(phase), MAX_SPANS)).stream()
+                WHERE _name IS NOT NULL AND _seconds IS NOT NULL GROUP BY _name, _section ORDER BY min(_row) LIMIT %2$s""".formatted(Terms.name(phase), MAX_SPANS);
+        return engine.texts(query).stream()
                 .map(row -> new Span(row.get(0), number(row, 1), number(row, 2)))
                 .toList();
     }

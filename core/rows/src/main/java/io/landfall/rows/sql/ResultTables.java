@@ -83,8 +83,9 @@ final class ResultTables {
         }
         for (Spikes spikes : evaluation.spikes()) {
             String values =
-                    "SELECT _row AS _at, _read.%1$s AS _old, input.%1$s AS _new FROM _read JOIN input USING (_row)";
-            listChanges(spikes.column(), values.formatted(Terms.name(spikes.column())), notes);
+                    "SELECT _row AS _at, _read.%1$s AS _old, input.%1$s AS _new FROM _read JOIN input USING (_row)"
+                            .formatted(Terms.name(spikes.column()));
+            listChanges(spikes.column(), values, notes);
         }
         if (despikes) {
             listDespiked(notes);

@@ -164,11 +164,11 @@ final class RunGaps {
             return known;
         }
         String name = "_landfall_gaps" + tables.size();
-        String median = "SELECT quantile_disc(_to - _from, 0.5) FROM %s WHERE isfinite(_to - _from)";
         engine.execute("CREATE OR REPLACE TABLE _landfall_intervals AS FROM " + intervals(isRead));
         boolean hasRate =
                 engine.number("SELECT count(*) FROM _landfall_intervals WHERE isfinite(_to - _from)") >= MIN_INTERVALS;
-        String usual = median.formatted(hasRate ? "_landfall_intervals" : intervals(EACH_ROW));
+        String usual = "SELECT quantile_disc(_to - _from, 0.5) FROM %s WHERE isfinite(_to - _from)"
+                .formatted(hasRate ? "_landfall_intervals" : intervals(EACH_ROW));
         // The thousandth is for binary fractions: exactly five intervals are no gap.
         engine.execute("""
                 CREATE TABLE %s AS SELECT _from, _to, round(least(_to, _end) - greatest(_from, _start), 6) AS _length

@@ -18,6 +18,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -391,7 +392,7 @@ final class SqlViews implements AutoCloseable {
             }
             written.add(new Written(part.index(), columns, part.first(), part.last()));
         }
-        return written;
+        return Collections.unmodifiableList(written);
     }
 
     /**
@@ -431,7 +432,7 @@ final class SqlViews implements AutoCloseable {
             read(others);
             written.add(computeWhole(index));
         }
-        return written;
+        return Collections.unmodifiableList(written);
     }
 
     /** Writes rows as one row group, for which the engine needs all of them in memory. Returns whether it had enough. */

@@ -41,7 +41,7 @@ public final class SnappyPageCompressor implements BytesInputCompressor {
 
     @Override
     public BytesInput compress(BytesInput page) throws IOException {
-        ByteBuffer plain = page.toByteBuffer(new HeapByteBufferAllocator(), unused -> {});
+        ByteBuffer plain = page.toByteBuffer(new HeapByteBufferAllocator(), _ -> {});
         int length = plain.remaining();
         int atMost = Snappy.maxCompressedLength(length);
         if (packed.length < atMost) {

@@ -138,6 +138,7 @@ class CuratedPartTest {
         return String.join(",", fields);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the two lists may have equal content
     private void compare(List<Column> columns, List<String> lines, String types) throws Exception {
         Hdfs files = Hdfs.connect(folder.toUri().toString().replaceAll("/+$", ""));
         DatasetContract contract = ContractsOf.table(CsvDialect.DEFAULT, columns);

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +69,7 @@ final class Aggregation {
                                             part(cell).sum()))
                             : cells);
         });
-        return counted;
+        return Collections.unmodifiableList(counted);
     }
 
     /** Of snapshots, only each sender's last one. */

@@ -18,6 +18,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +175,7 @@ public final class JoinStatements {
                     stored.lines() - current.lines(),
                     at -> places[at] < 0 ? BigDecimal.ZERO : stored.amount(at).subtract(current.amount(at))));
         }
-        return share;
+        return Collections.unmodifiableList(share);
     }
 
     private static boolean isDeducted(Item item) {

@@ -17,21 +17,18 @@ final class CsvValues {
     private CsvValues() {}
 
     static String text(Object value) {
-        if (value instanceof BigDecimal number) {
-            return number.toPlainString();
-        } else if (value instanceof Double number) {
-            return number(number);
-        } else if (value instanceof LocalDate day) {
-            return day(day, "");
-        } else if (value instanceof LocalTime time) {
-            return time(time);
-        } else if (value instanceof LocalDateTime time) {
-            return day(time.toLocalDate(), " " + time(time.toLocalTime()));
-        } else if (value instanceof OffsetDateTime time) {
-            OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
-            return day(utc.toLocalDate(), " " + time(utc.toLocalTime()) + "+00");
-        }
-        return value.toString();
+        return switch (value) {
+            case BigDecimal number -> number.toPlainString();
+            case Double number -> number(number);
+            case LocalDate day -> day(day, "");
+            case LocalTime time -> time(time);
+            case LocalDateTime time -> day(time.toLocalDate(), " " + time(time.toLocalTime()));
+            case OffsetDateTime time -> {
+                OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
+                yield day(utc.toLocalDate(), " " + time(utc.toLocalTime()) + "+00");
+            }
+            default -> value.toString();
+        };
     }
 
     private static String number(double value) {

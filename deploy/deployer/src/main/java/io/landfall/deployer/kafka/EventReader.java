@@ -54,7 +54,7 @@ public final class EventReader implements AutoCloseable {
         for (ConsumerRecord<String, byte[]> record : consumer.poll(patience)) {
             decode(record).ifPresent(events::add);
         }
-        events.sort(Comparator.comparing(StageEvent::time).thenComparing(StageEvent::sequence));
+        events.sort(Comparator.comparing(StageEvent::time).thenComparingInt(StageEvent::sequence));
         return events;
     }
 

@@ -15,6 +15,7 @@ import io.landfall.deployer.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -211,7 +212,7 @@ public final class StatusPage {
                                 .flatMap(answer -> answer.rows().stream())
                                 .reduce(RowCounts.NONE, RowCounts::plus)))));
         others.forEach(file -> lines.add(file(file, width)));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Whether the collector fetched it, and all went well. */

@@ -27,7 +27,6 @@ import java.util.regex.Pattern;
  */
 public final class BotApi {
     /** Bytes of a file that a bot may send. */
-    /** Bytes of a file that is sent. */
     public static final long LARGEST_FILE = 50L * 1024 * 1024;
 
     private static final Pattern METHOD_PATH = Pattern.compile("/bot([^/]+)/([A-Za-z]+)");

@@ -39,7 +39,7 @@ final class BotPresence implements Closeable {
         polls--;
         long lastBegun = begun;
         if (polls == 0 && !later.isShutdown()) {
-            var unused = later.schedule(() -> silentSince(lastBegun), GRACE_SECONDS, TimeUnit.SECONDS);
+            var _ = later.schedule(() -> silentSince(lastBegun), GRACE_SECONDS, TimeUnit.SECONDS);
         }
     }
 

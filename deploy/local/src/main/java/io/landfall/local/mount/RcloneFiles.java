@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class RcloneFiles implements CloudFiles {
             Instant modified = time.isEmpty() ? Instant.EPOCH : Instant.parse(time);
             files.put(path, new Entry(path, file.path("Size").asLong(), modified));
         }
-        return files;
+        return Collections.unmodifiableMap(files);
     }
 
     @Override

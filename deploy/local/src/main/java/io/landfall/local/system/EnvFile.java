@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class EnvFile {
         if (!problems.isEmpty()) {
             throw Refusal.wrongInput(String.join("\n", problems));
         }
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     private static List<String> lines(Path file) throws IOException {

@@ -291,6 +291,7 @@ public final class Launcher {
         CompletableFuture.anyOf(all, firstFailure).join();
     }
 
+    @SuppressWarnings("ReferenceEquality") // STARTED is a marker instance
     private Void start(ProcessSpec spec) throws IOException, InterruptedException, StartException {
         long begin = System.nanoTime();
         system.table().expect(spec.name());

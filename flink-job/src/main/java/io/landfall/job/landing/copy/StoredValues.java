@@ -12,6 +12,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.LocalDateTime;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +73,6 @@ final class StoredValues implements Supplier<Map<String, List<String>>> {
                             .filter(value -> !value.isEmpty())
                             .toList());
         }
-        return byName;
+        return Collections.unmodifiableMap(byName);
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class LedgerGaps {
     private static final Comparator<Version> BY_AGE = Comparator.comparing(Version::modified)
-            .thenComparing(version -> version.id().length())
+            .thenComparingInt(version -> version.id().length())
             .thenComparing(Version::id);
 
     private final Hdfs hdfs;
@@ -56,7 +56,8 @@ public final class LedgerGaps {
                 int number = entry.file().generation();
                 found = new FileHistory.OfFile(
                         Stream.concat(found.closed().stream(), Stream.of(entry))
-                                .sorted(Comparator.comparing(each -> each.file().generation()))
+                                .sorted(Comparator.comparingInt(
+                                        each -> each.file().generation()))
                                 .toList(),
                         found.open().stream().filter(open -> open != number).toList(),
                         Math.max(found.next(), number + 1));

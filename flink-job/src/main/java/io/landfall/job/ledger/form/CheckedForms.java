@@ -28,6 +28,7 @@ import io.landfall.rows.hdfs.PinnedContracts;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,7 @@ public final class CheckedForms {
                 LOG.warn("the form {} keeps its checks for now: {}", key, e.getMessage());
             }
         }
-        return outdated;
+        return Collections.unmodifiableList(outdated);
     }
 
     private boolean isOutdated(

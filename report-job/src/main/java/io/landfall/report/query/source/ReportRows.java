@@ -27,6 +27,7 @@ import io.landfall.report.curated.TimeOfDay;
 import io.landfall.report.ledger.SourceFile;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -219,7 +220,7 @@ public final class ReportRows {
                     .with("column", labels.of(column).title());
             omitted.add(new Omitted("large", count, remark));
         }
-        return omitted;
+        return Collections.unmodifiableList(omitted);
     }
 
     /** Plain comparisons let Spark pass over row groups. It orders NaN above all numbers. */

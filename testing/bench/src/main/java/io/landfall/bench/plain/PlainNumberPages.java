@@ -149,18 +149,23 @@ final class PlainNumberPages extends PlainPages {
         if (count == 0) {
             return statistics;
         }
-        if (primitive == PrimitiveTypeName.DOUBLE) {
-            statistics.updateStats(minimumDouble);
-            statistics.updateStats(maximumDouble);
-        } else if (primitive == PrimitiveTypeName.BOOLEAN) {
-            statistics.updateStats(minimum == 1);
-            statistics.updateStats(maximum == 1);
-        } else if (primitive == PrimitiveTypeName.INT32) {
-            statistics.updateStats((int) minimum);
-            statistics.updateStats((int) maximum);
-        } else {
-            statistics.updateStats(minimum);
-            statistics.updateStats(maximum);
+        switch (primitive) {
+            case DOUBLE -> {
+                statistics.updateStats(minimumDouble);
+                statistics.updateStats(maximumDouble);
+            }
+            case BOOLEAN -> {
+                statistics.updateStats(minimum == 1);
+                statistics.updateStats(maximum == 1);
+            }
+            case INT32 -> {
+                statistics.updateStats((int) minimum);
+                statistics.updateStats((int) maximum);
+            }
+            default -> {
+                statistics.updateStats(minimum);
+                statistics.updateStats(maximum);
+            }
         }
         return statistics;
     }

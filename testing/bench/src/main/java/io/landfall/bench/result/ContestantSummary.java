@@ -51,7 +51,7 @@ public record ContestantSummary(
                 .filter(summary -> summary.caseName().equals(caseName))
                 .sorted(Comparator.comparing((ContestantSummary summary) ->
                                 !summary.contestant().equals(OURS))
-                        .thenComparing(summary -> summary.wall().median()))
+                        .thenComparingDouble(summary -> summary.wall().median()))
                 .toList();
     }
 

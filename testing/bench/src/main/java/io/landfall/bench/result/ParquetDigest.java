@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,7 +65,8 @@ public final class ParquetDigest {
         }
         String sql = "SELECT \"column\" || ':' || \"rule\", count(*) FROM " + source(files) + " GROUP BY 1";
         try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
-            return new TreeMap<>(new Queries(connection).byFirstColumn(sql, row -> row.getLong(2)));
+            return Collections.unmodifiableMap(
+                    new TreeMap<>(new Queries(connection).byFirstColumn(sql, row -> row.getLong(2))));
         }
     }
 

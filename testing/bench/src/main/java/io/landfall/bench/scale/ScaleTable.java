@@ -1,6 +1,7 @@
 package io.landfall.bench.scale;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -15,40 +16,51 @@ final class ScaleTable {
     private record Column<T>(String title, Function<T, String> value) {}
 
     private static final List<Column<ScaleResult>> RESULT = List.of(
-            new Column<>("files", result -> format("%,d × %s", result.files(), size(result.bytes() / result.files()))),
-            new Column<>("slots", result -> format("%d", result.slots())),
-            new Column<>("complete → sealed", result -> format("%.2f s", result.completeSeconds())),
-            new Column<>("landed → sealed", result -> format("%.2f s", result.sealSeconds())),
-            new Column<>("a row and slot", result -> format("%,.0f ns", result.nanosARow())),
-            new Column<>("drop → sealed", result -> format("%.1f s", result.wholeSeconds())),
-            new Column<>("CPU", result -> format("%.1f s", result.cpuSeconds())),
-            new Column<>("TaskManager's peak", result -> format("%,d MB", result.peakBytes() / 1_000_000)),
-            new Column<>("NameNode calls a file", result -> format("%.2f", result.callsAFile())),
+            new Column<>(
+                    "files",
+                    result -> String.format(
+                            Locale.ROOT, "%,d × %s", result.files(), size(result.bytes() / result.files()))),
+            new Column<>("slots", result -> String.format(Locale.ROOT, "%d", result.slots())),
+            new Column<>("complete → sealed", result -> String.format(Locale.ROOT, "%.2f s", result.completeSeconds())),
+            new Column<>("landed → sealed", result -> String.format(Locale.ROOT, "%.2f s", result.sealSeconds())),
+            new Column<>("a row and slot", result -> String.format(Locale.ROOT, "%,.0f ns", result.nanosARow())),
+            new Column<>("drop → sealed", result -> String.format(Locale.ROOT, "%.1f s", result.wholeSeconds())),
+            new Column<>("CPU", result -> String.format(Locale.ROOT, "%.1f s", result.cpuSeconds())),
+            new Column<>(
+                    "TaskManager's peak",
+                    result -> String.format(Locale.ROOT, "%,d MB", result.peakBytes() / 1_000_000)),
+            new Column<>("NameNode calls a file", result -> String.format(Locale.ROOT, "%.2f", result.callsAFile())),
             new Column<>("checkpoint", result -> size(result.checkpointBytes())));
 
     private static final List<Column<Latencies>> LATENCY = List.of(
             new Column<>("drop → sealed of one file of 5 KB, less the time to settle", Latencies::title),
-            new Column<>("files", latencies -> format("%d", latencies.seconds().size())),
+            new Column<>(
+                    "files",
+                    latencies ->
+                            String.format(Locale.ROOT, "%d", latencies.seconds().size())),
             new Column<>("median", latencies -> settled(latencies, 0.5)),
             new Column<>("p99", latencies -> settled(latencies, 0.99)),
             new Column<>("most", latencies -> settled(latencies, 1)));
 
     private static final List<Column<RulesCost>> RULES = List.of(
-            new Column<>("one file of 1 GB, runs in turns", cost -> format("%d", cost.runs())),
-            new Column<>("eight rules", cost -> format("%.2f s", cost.rules().sealSeconds())),
-            new Column<>("no rule", cost -> format("%.2f s", cost.none().sealSeconds())),
-            new Column<>("ratio", cost -> format("%.2f", cost.timeRatio())),
+            new Column<>("one file of 1 GB, runs in turns", cost -> String.format(Locale.ROOT, "%d", cost.runs())),
             new Column<>(
-                    "CPU, eight rules", cost -> format("%.1f s", cost.rules().cpuSeconds())),
-            new Column<>("CPU, no rule", cost -> format("%.1f s", cost.none().cpuSeconds())),
-            new Column<>("CPU ratio", cost -> format("%.2f", cost.cpuRatio())));
-
-    private static String format(String format, Object... values) {
-        return String.format(Locale.ROOT, format, values);
-    }
+                    "eight rules",
+                    cost -> String.format(Locale.ROOT, "%.2f s", cost.rules().sealSeconds())),
+            new Column<>(
+                    "no rule",
+                    cost -> String.format(Locale.ROOT, "%.2f s", cost.none().sealSeconds())),
+            new Column<>("ratio", cost -> String.format(Locale.ROOT, "%.2f", cost.timeRatio())),
+            new Column<>(
+                    "CPU, eight rules",
+                    cost -> String.format(Locale.ROOT, "%.1f s", cost.rules().cpuSeconds())),
+            new Column<>(
+                    "CPU, no rule",
+                    cost -> String.format(Locale.ROOT, "%.1f s", cost.none().cpuSeconds())),
+            new Column<>("CPU ratio", cost -> String.format(Locale.ROOT, "%.2f", cost.cpuRatio())));
 
     private static String settled(Latencies latencies, double part) {
-        return format("%.2f s", latencies.quantile(part) - latencies.settleSeconds());
+        return String.format(Locale.ROOT, "%.2f s", latencies.quantile(part) - latencies.settleSeconds());
     }
 
     static String line(ScaleResult result) {
@@ -65,7 +77,8 @@ final class ScaleTable {
 
     private static <T> String line(List<Column<T>> columns, T measured) {
         return columns.stream()
-                .map(column -> format("%s %8s", column.title(), column.value().apply(measured)))
+                .map(column -> String.format(
+                        Locale.ROOT, "%s %8s", column.title(), column.value().apply(measured)))
                 .collect(Collectors.joining("  "));
     }
 
@@ -91,7 +104,7 @@ final class ScaleTable {
         lines.add("|---|" + "--:|".repeat(columns.size() - 1));
         measured.forEach(each ->
                 lines.add(cells(columns.stream().map(column -> column.value().apply(each)))));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static String cells(Stream<String> cells) {

@@ -33,23 +33,6 @@ import java.util.stream.Collectors;
  */
 public final class ChangesLoad implements Load {
     private static final String DATASET = "changes";
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: changes
-            version: 1.0.%d
-            status: active
-            schema:
-              - name: rows
-                logicalType: object
-                properties:
-                  - {name: id, logicalType: integer, required: true}
-                  - {name: value, logicalType: string}
-                  - {name: delivery, logicalType: integer}
-            customProperties:
-              - {property: landfall.delivery, value: [delivery]}
-              - {property: landfall.report, value: {form: data-quality, onSeal: false}}
-            """;
     private static final int MOST_ROWS = 40;
     private static final int CHANGES_A_ROUND = 30;
     private static final Duration GLANCE = Duration.ofMillis(200);
@@ -111,7 +94,24 @@ public final class ChangesLoad implements Load {
 
     /** Writes a contract that differs in its version only. */
     public static void writeContract(ChaosSystem system, int version) throws IOException {
-        system.contract(DATASET, CONTRACT.formatted(version));
+        String yaml = """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: changes
+                version: 1.0.%d
+                status: active
+                schema:
+                  - name: rows
+                    logicalType: object
+                    properties:
+                      - {name: id, logicalType: integer, required: true}
+                      - {name: value, logicalType: string}
+                      - {name: delivery, logicalType: integer}
+                customProperties:
+                  - {property: landfall.delivery, value: [delivery]}
+                  - {property: landfall.report, value: {form: data-quality, onSeal: false}}
+                """.formatted(version);
+        system.contract(DATASET, yaml);
     }
 
     /** Each file changes once at most until the tables are compared. */

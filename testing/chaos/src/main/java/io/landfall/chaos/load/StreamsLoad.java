@@ -51,31 +51,6 @@ public final class StreamsLoad implements Load {
     /** One message of so many has no number. */
     private static final int ONE_BAD = 1_000;
 
-    private static final String MESSAGES = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %1$s
-            version: 1.0.0
-            status: active
-            servers:
-              - server: stream
-                type: kafka
-                host: landfall
-                customProperties:
-                  - {property: landfall.topic, value: %1$s}
-                  - {property: landfall.closes, value: %3$ds}
-                  %2$s
-            schema:
-              - name: rows
-                properties:
-                  - {name: id, logicalType: integer, required: true}
-                  - {name: text, logicalType: string}
-                  - {name: kind, logicalType: integer}
-                  - {name: time, logicalType: timestamp, required: true, logicalTypeOptions: {format: epoch-millis}}
-            customProperties:
-              - {property: landfall.format, value: json-lines}
-            """;
-
     private static final String FIGURES = "figures";
     private static final String WINDOW = "- {property: landfall.window, value: {length: 10s, time: time, lateness: 30s,"
             + " by: [kind], figures: {id: [sum]}, topic: figures}}";
@@ -87,34 +62,6 @@ public final class StreamsLoad implements Load {
     private static final int PLACES = 20;
     private static final LocalDate FIRST = LocalDate.of(2010, 1, 1);
     private static final int FAULTS = 50;
-    private static final String WEATHER = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: weather
-            version: 1.0.0
-            status: active
-            servers:
-              - server: archive
-                type: api
-                location: http://127.0.0.1:%d/v1/archive?latitude={place.lat}&longitude={place.lat}&start_date={from}&end_date={to}&hourly=temperature_2m
-                customProperties:
-                  - {property: landfall.every, value: 1d}
-                  - {property: landfall.period, value: month}
-                  - property: landfall.values
-                    value:
-                      place: [%s]
-            schema:
-              - name: hours
-                properties:
-                  - name: place
-                    logicalType: string
-                    customProperties: [{property: landfall.fromName, value: 'api:(.*)/.*'}]
-                  - {name: time, logicalType: timestamp, logicalTypeOptions: {format: "yyyy-MM-dd'T'HH:mm"}}
-                  - {name: temperature, physicalName: temperature_2m, logicalType: number, physicalType: 'decimal(5,1)'}
-            customProperties:
-              - {property: landfall.format, value: json-array}
-              - {property: landfall.rows, value: 'hourly.*[*]'}
-            """;
 
     private final ChaosSystem system;
     private final int messages;
@@ -142,15 +89,66 @@ public final class StreamsLoad implements Load {
         this.patience = patience;
         int port = settings().port(Setting.PORT_SAMPLE_APIS).port();
         for (String dataset : DATASETS) {
-            system.contract(
-                    dataset,
-                    MESSAGES.formatted(dataset, dataset.equals(DATASETS.get(0)) ? WINDOW : "", closes.toSeconds()));
+            String messagesYaml =
+                    """
+                    apiVersion: v3.1.0
+                    kind: DataContract
+                    id: %1$s
+                    version: 1.0.0
+                    status: active
+                    servers:
+                      - server: stream
+                        type: kafka
+                        host: landfall
+                        customProperties:
+                          - {property: landfall.topic, value: %1$s}
+                          - {property: landfall.closes, value: %3$ds}
+                          %2$s
+                    schema:
+                      - name: rows
+                        properties:
+                          - {name: id, logicalType: integer, required: true}
+                          - {name: text, logicalType: string}
+                          - {name: kind, logicalType: integer}
+                          - {name: time, logicalType: timestamp, required: true, logicalTypeOptions: {format: epoch-millis}}
+                    customProperties:
+                      - {property: landfall.format, value: json-lines}
+                    """.formatted(dataset, dataset.equals(DATASETS.get(0)) ? WINDOW : "", closes.toSeconds());
+            system.contract(dataset, messagesYaml);
         }
         List<String> places = new ArrayList<>();
         for (int place = 0; place < PLACES; place++) {
             places.add("{name: p%d, lat: %s}".formatted(place, latitude(place)));
         }
-        system.contract("weather", WEATHER.formatted(port, String.join(", ", places)));
+        String weatherYaml = """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: weather
+                version: 1.0.0
+                status: active
+                servers:
+                  - server: archive
+                    type: api
+                    location: http://127.0.0.1:%d/v1/archive?latitude={place.lat}&longitude={place.lat}&start_date={from}&end_date={to}&hourly=temperature_2m
+                    customProperties:
+                      - {property: landfall.every, value: 1d}
+                      - {property: landfall.period, value: month}
+                      - property: landfall.values
+                        value:
+                          place: [%s]
+                schema:
+                  - name: hours
+                    properties:
+                      - name: place
+                        logicalType: string
+                        customProperties: [{property: landfall.fromName, value: 'api:(.*)/.*'}]
+                      - {name: time, logicalType: timestamp, logicalTypeOptions: {format: "yyyy-MM-dd'T'HH:mm"}}
+                      - {name: temperature, physicalName: temperature_2m, logicalType: number, physicalType: 'decimal(5,1)'}
+                customProperties:
+                  - {property: landfall.format, value: json-array}
+                  - {property: landfall.rows, value: 'hourly.*[*]'}
+                """.formatted(port, String.join(", ", places));
+        system.contract("weather", weatherYaml);
         api = new WeatherApi(port, seed, FAULTS);
     }
 

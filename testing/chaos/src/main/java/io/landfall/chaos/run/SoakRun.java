@@ -151,12 +151,11 @@ public final class SoakRun {
     }
 
     private void disturb(int change) throws IOException, InterruptedException {
-        String what;
-        switch (change % CHANGES) {
-            case 2 -> what = redeploy(change);
-            case 4 -> what = apply();
-            default -> what = kill();
-        }
+        String what = switch (change % CHANGES) {
+            case 2 -> redeploy(change);
+            case 4 -> apply();
+            default -> kill();
+        };
         terminal.say("%3d min: %s".formatted(BETWEEN_FAULTS.multipliedBy(change).toMinutes(), what));
     }
 

@@ -21,17 +21,6 @@ import java.util.stream.Stream;
 final class BrokerPower {
     static final String BROKER = "kafka";
 
-    private static final String LOGGER = """
-            appender.syncs.type = File
-            appender.syncs.name = syncs
-            appender.syncs.fileName = %s
-            appender.syncs.layout.type = PatternLayout
-            appender.syncs.layout.pattern = %%d %%m%%n
-            logger.syncs.name = org.apache.kafka.storage.internals.log.UnifiedLog
-            logger.syncs.level = debug
-            logger.syncs.additivity = false
-            logger.syncs.appenderRef.syncs.ref = syncs
-            """;
     private static final Pattern SYNC = Pattern.compile("partition=([^,]+),.* Flushing log up to offset (\\d+) ");
     private static final String METADATA = "__cluster_metadata-0";
 
@@ -50,7 +39,18 @@ final class BrokerPower {
     ProcessSpec observed() throws IOException {
         ProcessSpec broker = system.process(BROKER);
         Path logger = Files.createDirectories(broker.folder()).resolve("syncs.properties");
-        Files.writeString(logger, LOGGER.formatted(syncs));
+        String settings = """
+                appender.syncs.type = File
+                appender.syncs.name = syncs
+                appender.syncs.fileName = %s
+                appender.syncs.layout.type = PatternLayout
+                appender.syncs.layout.pattern = %%d %%m%%n
+                logger.syncs.name = org.apache.kafka.storage.internals.log.UnifiedLog
+                logger.syncs.level = debug
+                logger.syncs.additivity = false
+                logger.syncs.appenderRef.syncs.ref = syncs
+                """.formatted(syncs);
+        Files.writeString(logger, settings);
         String option = "-Dlog4j2.configurationFile=" + system.settings().home().logPattern() + "," + logger;
         return new ProcessSpec(
                 broker.name(),

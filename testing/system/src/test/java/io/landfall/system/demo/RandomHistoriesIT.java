@@ -39,26 +39,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("heavy")
 class RandomHistoriesIT {
     private static final long SEED = Long.getLong("histories.seed", 1);
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: item, logicalType: string, required: true, primaryKey: true}
-                  - name: booked
-                    logicalType: timestamp
-                    required: true
-                    logicalTypeOptions: {format: 'yyyy-MM-dd HH:mm', defaultTimezone: Europe/Moscow}
-                  - {name: amount, logicalType: number, physicalType: 'decimal(10,2)'}
-            customProperties:
-              - {property: landfall.senders, value: [{name: North}]}
-              - {property: landfall.publish, value: {files: [xlsx], month: booked}}
-              - {property: landfall.report, value: {form: table-totals, columns: {time: booked}, onSeal: false}}
-            """;
 
     @Test
     void pageTableWorkbooksAndReportAgreeWithAModel(SharedSystem shared) throws Exception {
@@ -72,9 +52,27 @@ class RandomHistoriesIT {
             String series = kind == Kind.OLDER
                     ? ""
                     : "  - {property: landfall.series, value: {kind: " + dataset + ", date: rows}}\n";
-            Files.writeString(
-                    shared.folder().resolve("datasets/" + dataset + ".odcs.yaml"),
-                    CONTRACT.formatted(dataset) + series);
+            String yaml = """
+                    apiVersion: v3.1.0
+                    kind: DataContract
+                    id: %s
+                    version: 1.0.0
+                    status: active
+                    schema:
+                      - name: rows
+                        properties:
+                          - {name: item, logicalType: string, required: true, primaryKey: true}
+                          - name: booked
+                            logicalType: timestamp
+                            required: true
+                            logicalTypeOptions: {format: 'yyyy-MM-dd HH:mm', defaultTimezone: Europe/Moscow}
+                          - {name: amount, logicalType: number, physicalType: 'decimal(10,2)'}
+                    customProperties:
+                      - {property: landfall.senders, value: [{name: North}]}
+                      - {property: landfall.publish, value: {files: [xlsx], month: booked}}
+                      - {property: landfall.report, value: {form: table-totals, columns: {time: booked}, onSeal: false}}
+                    """.formatted(dataset);
+            Files.writeString(shared.folder().resolve("datasets/" + dataset + ".odcs.yaml"), yaml + series);
             stories.add(new Story(shared.cluster(), dataset, new SeriesModel(kind), new Random(seeds.nextLong())));
         }
         succeed(shared.cluster(), "apply");

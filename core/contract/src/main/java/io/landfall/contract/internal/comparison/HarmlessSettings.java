@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.KeyValues;
 import io.landfall.contract.internal.closing.Harmless;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +48,7 @@ final class HarmlessSettings {
                         .forEach(path -> paths.add("." + part.getName() + path));
             }
         }
-        return paths;
+        return Collections.unmodifiableList(paths);
     }
 
     private static Object value(RecordComponent part, Object whole) {

@@ -85,7 +85,7 @@ record OfFile(Translation values, Node call) {
         String sql = """
                 (SELECT CASE WHEN count(_back) = 0 THEN coalesce(fsum(_step), 0) END
                   FROM (SELECT CASE WHEN %2$s AND lag(%2$s) OVER w THEN %3$s - lag(%3$s) OVER w END AS _step, %4$s AS _back
-                  FROM %1$s WHERE %3$s IS NOT NULL WINDOW w AS (ORDER BY %3$s, _row)))""";
-        return values.window(sql.formatted(Stages.ROWS, rows.sql(), seconds, back), Term.DOUBLE);
+                  FROM %1$s WHERE %3$s IS NOT NULL WINDOW w AS (ORDER BY %3$s, _row)))""".formatted(Stages.ROWS, rows.sql(), seconds, back);
+        return values.window(sql, Term.DOUBLE);
     }
 }

@@ -42,8 +42,8 @@ record OverRows(Translation values, Node call) {
         String half = Terms.number(seconds / 2 + Math.min(5e-7, seconds / 1000));
         String mean = """
                 CASE WHEN %1$s IS NOT NULL AND %2$s IS NOT NULL
-                THEN avg(%1$s) OVER (ORDER BY %2$s RANGE BETWEEN %3$s PRECEDING AND %3$s FOLLOWING) END""";
-        return values.window(mean.formatted(value.asDouble(), seconds(), half), Term.DOUBLE);
+                THEN avg(%1$s) OVER (ORDER BY %2$s RANGE BETWEEN %3$s PRECEDING AND %3$s FOLLOWING) END""".formatted(value.asDouble(), seconds(), half);
+        return values.window(mean, Term.DOUBLE);
     }
 
     /** Readings of the same time count as one, with their mean. One that is not among the chosen has the step of an empty value. */

@@ -144,12 +144,11 @@ record Translation(Columns columns, String subject, boolean holds, Use use, Map<
 
     /** A reading holds only for later times: the members of a zip may be channels, each with the whole time of the run. */
     Term last(Term term) {
-        String sql = """
-                CASE WHEN %1$s IS NULL AND last_value(CASE WHEN %1$s IS NOT NULL THEN %2$s END IGNORE NULLS) OVER (ORDER BY _row) > %2$s
-                  THEN NULL ELSE last_value(%1$s IGNORE NULLS) OVER (ORDER BY _row) END""";
         return window(
                 hasTime()
-                        ? sql.formatted(term.sql(), columns.seconds().sql())
+                        ? """
+                CASE WHEN %1$s IS NULL AND last_value(CASE WHEN %1$s IS NOT NULL THEN %2$s END IGNORE NULLS) OVER (ORDER BY _row) > %2$s
+                  THEN NULL ELSE last_value(%1$s IGNORE NULLS) OVER (ORDER BY _row) END""".formatted(term.sql(), columns.seconds().sql())
                         : "last_value(" + term.sql() + " IGNORE NULLS) OVER (ORDER BY _row)",
                 term.type());
     }
