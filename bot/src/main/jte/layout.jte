@@ -39,7 +39,7 @@
     @if(person.id() != 0)<a href="/account">${texts.get("account.own")}</a>@endif
     <form class="languages" method="${isKnown ? "post" : "get"}">
       @for(String language : Texts.LANGUAGES)
-        <button formaction="${isKnown ? "/language/" + language : null}" name="language" value="${language}" lang="${language}" aria-label="${texts.get("language." + language)}" aria-pressed="${language.equals(texts.language()) ? "true" : "false"}">${language}</button>
+        <button formaction="${isKnown ? "/language/" + language : null}" name="language" value="${language}" lang="${language}" aria-label="${language}: ${texts.get("language." + language)}" aria-pressed="${language.equals(texts.language()) ? "true" : "false"}">${language}</button>
       @endfor
     </form>
   </header>
