@@ -40,7 +40,7 @@ public record SqlInputs(
         Optional<Map<String, String>> contracts,
         Optional<Map<String, UsualStandstill>> standstills) {
     /** The engine of this version of Landfall. */
-    public static final String ENGINE = "DuckDB v2.0.0";
+    public static final String ENGINE = "DuckDB v2.0.1";
 
     private static final Logger LOG = LoggerFactory.getLogger(SqlInputs.class);
 

@@ -192,13 +192,17 @@ final class SqlEngine implements Database, AutoCloseable {
         }
     }
 
-    /** Functions whose value does not only come from their arguments. */
+    /**
+     * Functions whose value does not only come from their arguments, for any type. The engine also marks the overloads for instants,
+     * such as that of {@code +}, but these depend only on the time zone, which is fixed.
+     */
     private static synchronized Set<String> changing() throws SQLException {
         if (CHANGING.isEmpty()) {
             try (Connection engine = trusted()) {
                 CHANGING.addAll(new Queries(engine)
-                        .texts("SELECT DISTINCT function_name FROM duckdb_functions() WHERE stability <> 'CONSISTENT'"
-                                + " AND function_name NOT IN ('error', 'getvariable')"));
+                        .texts(
+                                "SELECT function_name FROM duckdb_functions() WHERE function_name NOT IN ('error', 'getvariable')"
+                                        + " GROUP BY function_name HAVING bool_and(stability <> 'CONSISTENT')"));
             }
         }
         return CHANGING;
