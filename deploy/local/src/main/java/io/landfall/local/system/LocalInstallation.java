@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -150,7 +151,9 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
     public List<String> folderProblems() {
         boolean withCloud = system.table().isExpected(LandfallSystem.MOUNT);
         LocalSettings settings = system.settings();
-        boolean beforeFirstStart = Files.notExists(settings.var("hdfs"));
+        boolean beforeFirstStart = Files.notExists(settings.var("hdfs"))
+                && Stream.iterate(settings.path(Setting.VAR), Objects::nonNull, Path::getParent)
+                        .noneMatch(Files::isRegularFile); // nothing exists below a file, and no start can make it
         return Stream.of(Setting.VAR, Setting.INBOX, Setting.OUTBOX, Setting.DATASETS, Setting.REPORTS)
                 .filter(setting -> !(beforeFirstStart && settings.isOwn(settings.path(setting))))
                 .filter(setting -> withCloud || !settings.cloud().contains(settings.path(setting)))
