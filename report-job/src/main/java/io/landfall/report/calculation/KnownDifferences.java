@@ -200,7 +200,7 @@ final class KnownDifferences {
         return all.test(call, value -> value instanceof NumberEval found && found.getNumberValue() == cut);
     }
 
-    /** POI rounds halves to the even digit, and tens down. */
+    /** Whether POI has rounded as spreadsheets do: to 15 digits first, and then halves away from zero. */
     private boolean hasDollars(Term call, double amount, int digits) {
         if (digits < -SPREADSHEET_DIGITS.getPrecision() || digits > SPREADSHEET_DIGITS.getPrecision()) {
             return false;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestCommandTest {
     private static final String PROGRAM = """
             #!/usr/bin/env bash
-            if [ "$*" = -v ]; then echo 'Apache Maven 3.9.9' && exit; fi
+            if [ "$*" = -v ]; then echo 'Apache Maven 3.10.3' && exit; fi
             echo "$0${*:+ $*}" >>../calls
             echo '[INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0'
             [[ "$0${*:+ $*}" != *"$FAILING" ]]
