@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /** Finds the first mistake in the SQL of a contract, by running it over a file without rows. */
 public final class SqlCheck {
     /** That of the build; a test compares them. */
-    static final String DRIVER_VERSION = "2.0.0.1";
+    static final String DRIVER_VERSION = "2.0.1.0";
 
     private SqlCheck() {}
 

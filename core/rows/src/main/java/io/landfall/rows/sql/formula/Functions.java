@@ -297,7 +297,8 @@ record Functions(Translation values, Node call) {
                     .with("name", call.text())
                     .with("hint", Phrases.didYouMean(call.text(), FunctionNames.all())));
         }
-        if (!stabilities.equals(List.of("CONSISTENT")) || name.matches(".*current_.*|age")) {
+        // An overload for instants counts as changing, although it depends only on the time zone.
+        if (!stabilities.contains("CONSISTENT") || name.matches(".*current_.*|age")) {
             throw call.mistake(Message.of("sql.not-repeatable").with("name", call.text()));
         }
         Term result = typed(call.parts().stream()
