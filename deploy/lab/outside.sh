@@ -16,7 +16,8 @@ start_outside() {
     [ -s "$lab/$secret" ] || (umask 077 && openssl rand -hex 16 | tr -d '\n' >"$lab/$secret")
   done
   printf '[cloud]\ntype = webdav\nurl = http://%s:8080\n' "$net.2" >"$lab/rclone/rclone.conf"
-  serve cloud 8080 rclone serve webdav "$lab/cloud" --config /dev/null --addr "$net.2:8080" --dir-cache-time 0s
+  # Without any cache, it would read a folder again for each file of a listing.
+  serve cloud 8080 rclone serve webdav "$lab/cloud" --config /dev/null --addr "$net.2:8080" --dir-cache-time 1s
   serve mail 587 "$here/mail-server" "$net.2" "$lab"
 }
 
