@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -151,14 +150,18 @@ public record LocalInstallation(LandfallSystem system) implements Installation {
     public List<String> folderProblems() {
         boolean withCloud = system.table().isExpected(LandfallSystem.MOUNT);
         LocalSettings settings = system.settings();
-        boolean beforeFirstStart = Files.notExists(settings.var("hdfs"))
-                && Stream.iterate(settings.path(Setting.VAR), Objects::nonNull, Path::getParent)
-                        .noneMatch(Files::isRegularFile); // nothing exists below a file, and no start can make it
+        boolean beforeFirstStart = Files.notExists(settings.var("hdfs")) && !isInAFile(settings.var("hdfs"));
         return Stream.of(Setting.VAR, Setting.INBOX, Setting.OUTBOX, Setting.DATASETS, Setting.REPORTS)
                 .filter(setting -> !(beforeFirstStart && settings.isOwn(settings.path(setting))))
                 .filter(setting -> withCloud || !settings.cloud().contains(settings.path(setting)))
                 .flatMap(setting -> FolderCheck.problem(settings, setting).stream())
                 .toList();
+    }
+
+    /** Such a path is missing too, but no start can make it. */
+    private static boolean isInAFile(Path path) {
+        Path parent = path.getParent();
+        return parent != null && (Files.isRegularFile(parent) || isInAFile(parent));
     }
 
     @Override
