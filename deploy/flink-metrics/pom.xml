@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-flink-metrics</artifactId>
-  <description>Flink's Prometheus reporter, listening on loopback only, for the local run.</description>
+  <description>Flink's Prometheus reporter, listening on loopback only, for the local run, and Flink's exit on Java 25.</description>
 
   <dependencies>
     <dependency>
@@ -23,12 +23,28 @@
       <version>${flink.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.flink</groupId>
+      <artifactId>flink-core</artifactId>
+      <version>${flink.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

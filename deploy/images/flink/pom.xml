@@ -93,4 +93,33 @@
       <artifactId>log4j-core</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- landfall-flink-metrics replaces this class, and the order of a folder of jars is not defined. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>remove-security-manager</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="core" value="${project.build.directory}/lib/flink-core-${flink.version}.jar" />
+                <delete file="${core}" />
+                <zip destfile="${core}">
+                  <zipfileset src="${org.apache.flink:flink-core:jar}" excludes="org/apache/flink/core/security/FlinkSecurityManager*.class" />
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
