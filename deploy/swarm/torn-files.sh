@@ -101,6 +101,7 @@ remove_torn_files() { # remove_torn_files DATANODE…
   done
   leave_safe_mode
   list="$root/torn-files-$(date +%Y%m%d-%H%M%S).txt"
+  [[ "$root" != "$home"/* ]] || list=$home/${list##*/} # the next run of install.sh removes this bundle
   # fsck ends with an error when it has found something.
   found=$(hdfs fsck / 2>/dev/null) || true
   grep -q '^Status: ' <<<"$found" || fail "HDFS can't be checked; no file was removed." "$found"
