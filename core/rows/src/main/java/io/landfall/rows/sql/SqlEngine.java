@@ -194,7 +194,8 @@ final class SqlEngine implements Database, AutoCloseable {
 
     /**
      * Functions whose value does not only come from their arguments, for any type. The engine also marks the overloads for instants,
-     * such as that of {@code +}, but these depend only on the time zone, which is fixed.
+     * such as that of {@code +}, but these depend only on the time zone, which is fixed. The two local clocks stay allowed,
+     * since released contracts may call them.
      */
     private static synchronized Set<String> changing() throws SQLException {
         if (CHANGING.isEmpty()) {
@@ -202,6 +203,7 @@ final class SqlEngine implements Database, AutoCloseable {
                 CHANGING.addAll(new Queries(engine)
                         .texts(
                                 "SELECT function_name FROM duckdb_functions() WHERE function_name NOT IN ('error', 'getvariable')"
+                                        + " AND function_name NOT IN ('current_localtime', 'current_localtimestamp')"
                                         + " GROUP BY function_name HAVING bool_and(stability <> 'CONSISTENT')"));
             }
         }
