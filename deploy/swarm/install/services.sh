@@ -49,13 +49,15 @@ mount_on() { # mount_on HOST
 }
 
 plan_services() {
+  local deploys=""
   if [[ "${fact[$main deployed]}" != "$id" || "${#had_label[@]}" -ne "${#hosts[@]}" ]] || lacks_services; then
+    deploys=yes
     step "Deploy the services; those that have not changed keep running" or_roll_back change "$main" deploy_bundle "$home" "$id" "$stack"
   fi
-  if [ -z "${fact[$main data]}" ]; then
-    step "Wait for the job" change "$main" await_job "$home/$id" "$patience"
-  elif [ "${fact[$main job]}" != "$(<"$bundle/job")" ]; then
+  if [[ -n "${fact[$main data]}" && "${fact[$main job]}" != "$(<"$bundle/job")" ]]; then
     step "Redeploy the job from a savepoint, with the release and the settings of this folder" or_roll_back redeploy
+  elif [[ -n "$deploys" || "${fact[$main current]}" != "$id" ]]; then # the link is the last step of a run that succeeds
+    step "Wait for the job" or_roll_back change "$main" await_job "$home/$id" "$patience"
   fi
 }
 
@@ -149,14 +151,22 @@ await_job() { # await_job BUNDLE SECONDS
 
 # The command keeps its id until its result is known. So after an interruption it is awaited, and not executed again.
 redeploy_job() { # redeploy_job HOME ID SECONDS
-  local wanted status=0
+  local wanted status
   cd "$1" || return
   wanted=$(<"$2/job")
   rm -f job
-  grep -qs "^install-$wanted-" redeploy-id || echo "install-$wanted-$(date +%s%N)" >redeploy-id
-  env -i "PATH=$PATH" "HOME=$HOME" "$2/deploy/swarm/landfall.sh" redeploy --id "$(<redeploy-id)" --wait "$(($3 + 900))s" 2>&1 |
-    tee said || status=$?
-  grep -qE '^(done|failed|refused): ' said || return 3 # without the deployer's reply, the command may still take effect
+  while true; do
+    status=0
+    grep -qs "^install-$wanted-" redeploy-id || echo "install-$wanted-$(date +%s%N)" >redeploy-id
+    env -i "PATH=$PATH" "HOME=$HOME" "$2/deploy/swarm/landfall.sh" redeploy --id "$(<redeploy-id)" --wait "$(($3 + 900))s" 2>&1 |
+      tee said || status=$?
+    grep -qE '^(done|failed|refused): ' said || return 3 # without the deployer's reply, the command may still take effect
+    # The deployer is busy, or the job is still starting. That is no verdict on the release.
+    grep -qE '^refused: .*(; ask again when|; the deployer is)' said || break
+    rm redeploy-id
+    [ "$SECONDS" -le "$3" ] || return 3
+    sleep 5
+  done
   [ "$status" != 0 ] || echo "$wanted" >job
   rm -f redeploy-id said
   return "$status"
