@@ -93,6 +93,15 @@ final class DeployerService {
     }
 
     void runOnce() throws IOException, InterruptedException, StartException {
+        try {
+            runRound();
+        } catch (IOException e) {
+            steps.noteOutage();
+            throw e;
+        }
+    }
+
+    private void runRound() throws IOException, InterruptedException, StartException {
         if (migration.isPending(
                 log.read().stream().map(step -> step.result().release()).toList())) {
             deploying = true;
@@ -107,6 +116,7 @@ final class DeployerService {
             chooseOwnRelease(); // also if an admin chose a release of 0.1, or was replacing one
         }
         if (published < 0) {
+            steps.noteOutage(); // a deployer that has just started may have been down with the whole host
             published = beforeLastCommand();
         }
         publish();
@@ -159,7 +169,15 @@ final class DeployerService {
             return;
         }
         Optional<DeploymentVerb> verb = DeploymentVerb.of(command.verb());
-        if (verb.isEmpty() || log.has(event.id())) {
+        if (verb.isEmpty()) {
+            return;
+        }
+        Optional<Deployment> accepted = log.lastOf(event.id());
+        if (accepted.isPresent()) {
+            // A sender who missed the result repeats the command, and reads only new results.
+            if (accepted.get().hasEnded() && !CommandReplays.isExpired(event, clock.instant())) {
+                answer(accepted.get());
+            }
             return;
         }
         Optional<Message> known = CommandReplays.isExpired(event, clock.instant())
@@ -264,12 +282,7 @@ final class DeployerService {
                         step.sinceRequest(at).toMillis(),
                         step.coded())));
         if (step.hasEnded()) {
-            Outcome outcome = switch (step.step()) {
-                case KEPT -> Outcome.DONE;
-                case REFUSED -> Outcome.REFUSED;
-                default -> Outcome.FAILED;
-            };
-            answer(step.commandId(), step.verb(), outcome, step.coded(), at);
+            answer(step);
         }
     }
 
@@ -278,6 +291,20 @@ final class DeployerService {
         LOG.info("refused {} for {}: {}", verb.word(), event.id(), reason);
         log.addRefusal(event, reason); // its reason may be gone when Kafka delivers the record again
         answer(event.id(), verb, Outcome.REFUSED, reason, event.time());
+    }
+
+    private void answer(Deployment ended) throws IOException, InterruptedException {
+        Outcome outcome = switch (ended.step()) {
+            case KEPT -> Outcome.DONE;
+            case REFUSED -> Outcome.REFUSED;
+            default -> Outcome.FAILED;
+        };
+        answer(
+                ended.commandId(),
+                ended.verb(),
+                outcome,
+                ended.coded(),
+                ended.at(ended.step()).orElse(Instant.EPOCH));
     }
 
     private void answer(String commandId, DeploymentVerb verb, Outcome outcome, Message message, Instant at)

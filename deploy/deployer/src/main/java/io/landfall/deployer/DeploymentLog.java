@@ -57,8 +57,11 @@ public final class DeploymentLog {
         return known.stream().filter(step -> step.number() > number).toList();
     }
 
-    boolean has(String commandId) {
-        return known.stream().anyMatch(step -> step.commandId().equals(commandId));
+    /** The newest step of a command, if it was accepted. */
+    Optional<Deployment> lastOf(String commandId) {
+        return known.reversed().stream()
+                .filter(step -> step.commandId().equals(commandId))
+                .findFirst();
     }
 
     /** Why this record of a command was refused, if it was. */

@@ -30,6 +30,9 @@ final class DeploymentSteps {
     /** Only for a start that hangs: one that fails is noticed at once, and on a busy machine the way back is as slow. */
     private static final Duration TO_RUN = Duration.ofMinutes(5);
 
+    /** A release that crashes the JobManager looks like an outage. So after this time in one step, outages excuse nothing. */
+    private static final Duration MAX_EXCUSED = Duration.ofMinutes(30);
+
     private final FlinkRest flink;
     private final JobControl job;
     private final ReleaseStore releases;
@@ -39,7 +42,6 @@ final class DeploymentSteps {
     private final int parallelism;
     private final Clock clock;
 
-    /** When HDFS or Flink last failed to answer. A release has its whole time to start after that. */
     private Instant lastOutage = Instant.EPOCH;
 
     /**
@@ -66,17 +68,13 @@ final class DeploymentSteps {
         this.clock = clock;
     }
 
-    /** The next step, done; empty while it is not. */
-    Optional<Deployment> next(Deployment deployment) throws IOException, InterruptedException {
-        try {
-            return execute(deployment);
-        } catch (IOException e) {
-            lastOutage = clock.instant();
-            throw e;
-        }
+    /** Notes that HDFS, Kafka, Flink or the deployer itself was down until now. The time limits of a release begin again. */
+    void noteOutage() {
+        lastOutage = clock.instant();
     }
 
-    private Optional<Deployment> execute(Deployment deployment) throws IOException, InterruptedException {
+    /** The next step, done; empty while it is not. */
+    Optional<Deployment> next(Deployment deployment) throws IOException, InterruptedException {
         return switch (deployment.step()) {
             case REQUESTED -> Optional.of(check(deployment));
             case CHECKED ->
@@ -234,10 +232,16 @@ final class DeploymentSteps {
     }
 
     private Optional<Deployment> giveUpIfLate(Deployment deployment) {
-        return isOver(deployment, TO_RUN) && clock.instant().isAfter(lastOutage.plus(TO_RUN))
+        return clock.instant().isAfter(observedSince(deployment).plus(TO_RUN))
                 ? Optional.of(
                         giveUp(deployment, Message.of("deploy.start-timeout").with("seconds", TO_RUN.toSeconds())))
                 : Optional.empty();
+    }
+
+    /** The beginning of the current step, or the end of an outage during it. */
+    private Instant observedSince(Deployment deployment) {
+        Instant begun = deployment.at(deployment.step()).orElseThrow();
+        return lastOutage.isAfter(begun) && !isOver(deployment, MAX_EXCUSED) ? lastOutage : begun;
     }
 
     private Optional<Deployment> prove(Deployment deployment) throws IOException, InterruptedException {
@@ -245,7 +249,7 @@ final class DeploymentSteps {
         Duration startup =
                 Duration.between(deployment.at(DeploymentStep.STARTING).orElse(since), since);
         AcceptanceChecks.Verdict verdict =
-                acceptance.look(deployment.job().orElseThrow(), startup, since, clock.instant());
+                acceptance.look(deployment.job().orElseThrow(), startup, observedSince(deployment), clock.instant());
         if (verdict instanceof AcceptanceChecks.Verdict.Passed passed) {
             return Optional.of(to(deployment, DeploymentStep.KEPT, kept(deployment, passed.message())));
         }

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ class DeployerServiceTest {
     private final MockConsumer<String, byte[]> consumer = new MockConsumer<>("earliest");
     private final MockProducer<String, CloudEvent> producer =
             new MockProducer<>(true, null, new StringSerializer(), new CloudEventSerializer());
+    private Instant now = NOW;
     private FakeWebHdfs hdfs;
     private DeployerKafkaClient client;
     private DeployerService service;
@@ -159,6 +161,44 @@ class DeployerServiceTest {
         }
     }
 
+    @Test
+    void repliesAgainToACommandThatHasEnded() throws Exception {
+        assertThatThrownBy(() -> roundWith(command("first")))
+                .as("there is no Flink")
+                .isInstanceOf(IOException.class);
+
+        assertThat(new DeploymentLog(hdfs.client()).read()).hasSize(1);
+        assertThat(replies()).singleElement().asString().contains("\"commandId\":\"first\"", "DONE");
+    }
+
+    @Test
+    void givesAReleaseItsWholeTimeAfterItsOwnStartAndAfterAnOutage() throws Exception {
+        DeploymentLog log = new DeploymentLog(hdfs.client());
+        log.read();
+        log.add(Deployment.requested(
+                        "next", DeploymentVerb.REDEPLOY, "cli:ann", RUNNING, RUNNING, Optional.empty(), NOW)
+                .withJob("new")
+                .to(DeploymentStep.STARTING, NOW, Message.NONE));
+        try (FakeFlink jobManager = new FakeFlink()) {
+            jobManager.list("new", "landfall", "INITIALIZING", 10);
+            service = service(hdfs.client(), client, jobManager.client());
+
+            assertThat(stepAfter(400)).isEqualTo(DeploymentStep.STARTING);
+            jobManager.fail(FakeFlink.JOBS, 503, FakeFlink.ELECTION);
+            assertThatThrownBy(() -> stepAfter(800)).hasMessageContaining("status 503");
+            jobManager.recover();
+
+            assertThat(stepAfter(1099)).isEqualTo(DeploymentStep.STARTING);
+            assertThat(stepAfter(1101)).isEqualTo(DeploymentStep.RETURNING);
+        }
+    }
+
+    private DeploymentStep stepAfter(int seconds) throws Exception {
+        now = NOW.plusSeconds(seconds);
+        service.runOnce();
+        return new DeploymentLog(hdfs.client()).read().getLast().step();
+    }
+
     private List<String> replies() {
         return producer.history().stream()
                 .map(sent -> Objects.requireNonNull(sent.value().getData()).toBytes())
@@ -195,8 +235,9 @@ class DeployerServiceTest {
                 Optional.empty()));
     }
 
-    private static DeployerService service(WebHdfs files, DeployerKafkaClient client, FlinkRest flink) {
-        Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
+    private DeployerService service(WebHdfs files, DeployerKafkaClient client, FlinkRest flink) {
+        InstantSource time = () -> now;
+        Clock clock = time.withZone(ZoneOffset.UTC);
         URI root = URI.create("hdfs://127.0.0.1:1/landfall");
         JobControl job = new JobControl(flink, files, root, line -> {});
         ReleaseStore releases = new ReleaseStore(files, Path.of("unused"));

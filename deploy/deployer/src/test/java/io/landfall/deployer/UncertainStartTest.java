@@ -120,13 +120,25 @@ class UncertainStartTest {
     }
 
     @Test
-    void aReleaseHasItsWholeTimeAfterAnOutage() throws Exception {
-        jobManager.fail(FakeFlink.RUN, 503, FakeFlink.ELECTION);
-        assertThatThrownBy(() -> next(STARTING, 1000)).isExactlyInstanceOf(IOException.class);
+    void theFirstCheckpointHasItsWholeTimeAfterAnOutage() throws Exception {
+        jobManager.list("new", "landfall", "RUNNING", 1);
+        Deployment running = STARTING.to(DeploymentStep.RUNNING, START, Message.NONE);
+        now = START.plusSeconds(1000);
+        steps.noteOutage();
 
+        assertThat(next(running, 1029)).isEmpty();
+        assertThat(next(running, 1031).flatMap(Deployment::message).orElseThrow())
+                .endsWith("no checkpoint within 30 s");
+    }
+
+    @Test
+    void outagesDoNotExcuseAReleaseForEver() throws Exception {
         jobManager.fail(FakeFlink.RUN, 400, FakeFlink.DUPLICATE);
-        assertThat(next(STARTING, 1299)).isEmpty();
-        assertThat(next(STARTING, 1301).map(Deployment::step)).contains(DeploymentStep.RETURNING);
+        now = START.plusSeconds(1790);
+        steps.noteOutage();
+
+        assertThat(next(STARTING, 1799)).isEmpty();
+        assertThat(next(STARTING, 1801).map(Deployment::step)).contains(DeploymentStep.RETURNING);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A JobManager that lists the jobs that it was given, takes any jar, and fails the requests that a test names. */
 public final class FakeFlink implements AutoCloseable {
+    public static final String JOBS = "GET /jobs/overview";
     public static final String UPLOAD = "POST /jars/upload";
     public static final String RUN = "POST /jars/f0_job.jar/run";
     public static final String DELETE = "DELETE /jars/f0_job.jar";
@@ -59,6 +60,10 @@ public final class FakeFlink implements AutoCloseable {
 
     public void fail(String request, int status, String error) {
         failures.put(request, new Reply(status, Map.of("errors", List.of(error))));
+    }
+
+    public void recover() {
+        failures.clear();
     }
 
     @Override
