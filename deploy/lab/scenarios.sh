@@ -7,7 +7,7 @@ scenario() {
   [ $# -gt 0 ] || fail "which scenario? deploy/lab/lab --help lists them"
   for name in "$@"; do
     case "$name" in
-      power-cut | refusals | killed | unchanged | new-release | bad-release) "scenario_${name//-/_}" ;;
+      power-cut | refusals | killed | unchanged | new-release | killed-redeploy | bad-release) "scenario_${name//-/_}" ;;
       upgrade=*) scenario_upgrade "${name#*=}" ;;
       *) fail "there is no scenario $name; deploy/lab/lab --help lists them" ;;
     esac
@@ -162,6 +162,27 @@ scenario_new_release() {
   check_successor "$before"
   check_arrived_rows
 }
+
+# The deployer finishes while no one waits for its result. The next run must get that result, and not replace the job again.
+scenario_killed_redeploy() {
+  local before job pid
+  before=$(running_job)
+  change_job lab-release "$EPOCHSECONDS"
+  configure
+  setsid "${admin_machine[@]}" "$distribution/deploy/swarm/install.sh" --yes "${hosts[@]}" >"$lab/killed-redeploy.log" 2>&1 </dev/null &
+  pid=$!
+  await 1800 "the job was not stopped for the new release" has_ended "$before"
+  kill -KILL -- "-$pid"
+  wait $pid 2>/dev/null || true
+  await 600 "the step of the killed run does not end" inside "$(main)" flock -n /run/lock/landfall-install true
+  await 300 "no job runs" running_job
+  job=$(running_job)
+  deploy
+  [ "$(running_job)" = "$job" ] || fail "the second run replaced the job again"
+  check_successor "$before"
+  say "killed during the redeploy, install.sh finishes"
+}
+has_ended() { ask "http://jobmanager:8081/jobs/$1/status" | grep -q FINISHED; } # has_ended JOB
 
 # The job that runs is another one, and began with a savepoint.
 check_successor() { # check_successor JOB
