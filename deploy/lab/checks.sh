@@ -190,7 +190,7 @@ check_secrets() {
     engine host1 exec "${id%%:*}" cat "/run/secrets/${id#*:}" | sed 's/^landfall://'
     echo
   done >"$secrets"
-  { cat "$lab/telegram-token"; echo; cat "$lab/mail-password"; echo; cat "$lab"/{web,reader,kafka}-password; } >>"$secrets"
+  awk 1 "$lab/telegram-token" "$lab"/{mail,web,reader,kafka}-password >>"$secrets" # the files end without a line break
   sed -i '/^$/d' "$secrets"
   [ "$(wc -l <"$secrets")" -eq 7 ] || fail "there are $(wc -l <"$secrets") secrets, not 7"
   engine host1 service ls -q | inside host1 xargs docker service inspect >"$what/services"
@@ -247,6 +247,8 @@ check_registry() {
   image=$(engine host2 inspect --format '{{.Config.Image}}' "$(container host2 taskmanager)")
   [[ "$image" == "$registry/landfall/flink:"* ]] || fail "the TaskManager of host2 runs $image, which is not the registry's"
   [ -d "$lab/registry/docker/registry/v2/repositories/landfall/flink" ] || fail "$image was not pushed"
+  grep -qE "^$(address host2) .*\"GET /v2/landfall/flink/manifests/[^\"]*\" 200 " "$lab/registry.log" ||
+    fail "the swarm did not give host2 the login: the registry never sent it the manifest of $image"
   say "host2 runs $image"
 }
 
