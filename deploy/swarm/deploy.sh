@@ -301,7 +301,8 @@ wake_services() {
 deploy_stack() { # deploy_stack options…
   local resolve=${LANDFALL_RESOLVE:-always}
   common_options "$resolve" >"$generated/common.yml"
-  docker stack deploy --with-registry-auth --resolve-image "$resolve" "$@" "${files[@]}" -c "$generated/common.yml" "$stack"
+  docker stack deploy --with-registry-auth --resolve-image "$resolve" "$@" "${files[@]}" -c "$generated/common.yml" "$stack" |
+    sed -uE '/^Creating (config|secret) /d' # a line for each file of each form
   wake_services
   await_services
 }
