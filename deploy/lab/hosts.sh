@@ -48,6 +48,7 @@ make_network() {
   local host
   ip netns list | grep -qw landfall-switch && return 0
   ip netns add landfall-switch
+  ip -n landfall-switch link set lo up # the admin reaches the cloud through it
   ip -n landfall-switch link add switch0 type bridge
   ip -n landfall-switch addr add "$net.2/24" dev switch0
   ip -n landfall-switch link set switch0 up
