@@ -46,6 +46,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <surefire.jvm.options />
+    <!-- JaCoCo sets it with -Pcoverage. -->
+    <coverage.agent />
     <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
     <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dlandfall.archives.skip=true</test.process.options>
     <!-- Without nodelay, each reply of a stub waits 40 ms for an ACK. Java reads it once, at the first server. -->
@@ -127,6 +129,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <checkstyle.version>14.6.0</checkstyle.version>
+    <jacoco.version>0.8.16</jacoco.version>
   </properties>
 
   <dependencyManagement>
@@ -742,7 +745,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
+            <argLine>@{coverage.agent} ${test.jit.options} ${surefire.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -751,7 +754,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <argLine>${test.jit.options} ${surefire.jvm.options}</argLine>
+            <argLine>@{coverage.agent} ${test.jit.options} ${surefire.jvm.options}</argLine>
             <systemPropertyVariables>
               <landfall.process.options>${test.process.options}</landfall.process.options>
             </systemPropertyVariables>
@@ -912,6 +915,53 @@
               <skipMain>true</skipMain>
               <skip>true</skip>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- ./landfall test -Pcoverage. All tests append to one file, since those of one module also cover the modules that it uses. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <coverage.folder>${maven.multiModuleProjectDirectory}/target/coverage</coverage.folder>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <destFile>${coverage.folder}/jacoco.exec</destFile>
+                  <includes>
+                    <include>io.landfall.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <!-- build/tests.sh calls it after the last suite. -->
+              <execution>
+                <id>coverage-report</id>
+                <phase>none</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+                <configuration>
+                  <dataFile>${coverage.folder}/jacoco.exec</dataFile>
+                  <outputDirectory>${coverage.folder}/${project.artifactId}</outputDirectory>
+                  <includes>
+                    <include>io/landfall/**</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

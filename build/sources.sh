@@ -141,11 +141,12 @@ Usage: ./landfall test [--all | --rest] [Maven options]
 Builds what has changed. Tests rules, models, pages and released interfaces, and one story
 through real Kafka, HDFS, Flink, Spark and the bot. It needs only a JDK and Maven.
 
-  --all      add the linters, and the tests with a browser, a cluster, other programs or large inputs
-  --rest     run only what --all adds
-  -Pchecks   compile with the linters for Java, so that --rest can use the same build
-  -Dquick    leave out the linters
-  -Plong     run only the long tests, which are otherwise left out
+  --all        add the linters, and the tests with a browser, a cluster, other programs or large inputs
+  --rest       run only what --all adds
+  -Pchecks     compile with the linters for Java, so that --rest can use the same build
+  -Dquick      leave out the linters
+  -Plong       run only the long tests, which are otherwise left out
+  -Pcoverage   write a coverage report for each module into target/coverage
 TEXT
   fi
 }

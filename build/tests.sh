@@ -1,6 +1,7 @@
 # ./landfall test: one build, then the suites (decision 046). Sourced by build/sources.sh.
 # shellcheck shell=bash disable=SC2154
 test_logs="$root/target/test-logs"
+coverage="$root/target/coverage"
 tests_built="$root/target/landfall-tests-built"
 # Maven starts a module's tests only after those of the modules that it uses. The tests at the end of that chain are therefore
 # a suite of their own. No module may have tests in both suites, since Surefire deletes its temporary folder when it ends.
@@ -19,7 +20,7 @@ choose_tests() {
   done
   lints="$checks"
   if [[ " $* " =~ \ -Dquick[\ =] ]]; then lints=false; fi
-  if [[ " $* " =~ \ (-P\ ?|--activate-profiles[\ =])([^ ]*,)?long[\ ,] ]]; then
+  if has_profile long "$@"; then
     tier=long
   elif [[ " $* " =~ \ -D\ ?(test|it\.test|groups|excludedGroups)= ]]; then
     tier=named # a test that is asked for by name runs, even if it is heavy
@@ -33,6 +34,9 @@ choose_tests() {
   modules=('-Pnotebooks,examples')
   if [ "$tier" = first ] && ! "$checks" && ! is_part_of_tree "$@"; then modules=(); fi
 }
+
+# has_profile NAME ARGUMENT…
+has_profile() { [[ " ${*:2} " =~ \ (-P\ ?|--activate-profiles[\ =])([^ ]*,)?"$1"[\ ,] ]]; }
 
 is_part_of_tree() { [[ " $* " =~ \ (-pl|--projects|-rf|--resume-from|-N|--non-recursive)[\ =] ]]; }
 
@@ -133,6 +137,18 @@ refuse_empty_suites() {
   done
 }
 
+report_coverage() {
+  local report
+  start_maven coverage jacoco:report@coverage-report
+  await_suites
+  echo "Coverage of lines, by module:"
+  for report in "$coverage"/*/jacoco.csv; do
+    [ -f "$report" ] || continue
+    awk -F , -v page="target/coverage/$(basename "${report%/*}")/index.html" 'NR > 1 { all += $8 + $9; covered += $9 }
+      END { if (all) printf "  %5.1f %%  %s\n", 100 * covered / all, page }' "$report"
+  done
+}
+
 show_left_out() {
   case "$tier" in
     first)
@@ -179,6 +195,7 @@ run_tests() {
   export MAVEN_OPTS="${MAVEN_OPTS:-} -Daether.connector.resumeDownloads=false"
   choose_tests "$@"
   rm -rf "$test_logs" testing/system/target/system-*
+  if has_profile coverage "$@"; then rm -rf "$coverage"; fi
   mkdir -p "$test_logs"
   build_for_tests
 
@@ -191,6 +208,7 @@ run_tests() {
   esac
   await_suites
   if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "$*" =~ -D(it\.)?test= || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
+  if has_profile coverage "$@"; then report_coverage; fi
 
   for suite in "${failed[@]}"; do show_failure "$suite"; done
   build/test-results "$test_logs"/*.log
