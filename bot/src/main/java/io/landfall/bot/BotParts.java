@@ -148,6 +148,7 @@ final class BotParts {
         this.sentFiles = new SentFiles(
                 database,
                 datasets,
+                persons,
                 messages,
                 records,
                 inbox,

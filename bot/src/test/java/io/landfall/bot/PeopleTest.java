@@ -141,6 +141,7 @@ class PeopleTest {
     void takesNeitherANameNorPlainTextForACommand() throws Exception {
         for (String name : List.of("rows@office.csv", "@home.csv", "a@b c.csv")) {
             assertThat(sends(ADMIN, name)).contains(name, "What is it?");
+            bot.clock.pass(Duration.ofMinutes(1));
         }
         assertThat(sends(ADMIN, "/rollback@other_bot")).contains("Not taken");
         assertThat(says(ADMIN, "office@example.org")).contains("I understand commands only");

@@ -6,7 +6,6 @@ import io.landfall.bot.chat.command.CommandCall;
 import io.landfall.bot.chat.command.Commands;
 import io.landfall.bot.chat.command.DocumentAction;
 import io.landfall.bot.chat.incoming.Incoming;
-import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.chat.telegram.FileSource;
@@ -17,40 +16,40 @@ import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.person.CommandRecords;
-import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.sender.Sender;
-import io.landfall.contract.text.UntrustedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.person.Persons;
+import io.landfall.bot.upload.SenderInbox.SameName;
+import io.landfall.bot.chat.incoming.SenderChats;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Puts files that people send in a chat into the inbox, after they have said of which dataset they are. Corrected rows say it
- * by their name.
+ * by their name. Files that are sent together share one message and one answer.
  */
 public final class SentFiles implements DocumentAction, ButtonAction {
-    private static final int MOST_BUTTONS = 40;
-    private static final int LONGEST_LABEL = 40;
+    static final String WORD = "send";
 
     /** In a button, these stand before the number of a file whose name is in use. */
-    private static final String REPLACE = "r";
+    static final String REPLACE = "r";
 
-    private static final String KEEP = "k";
+    static final String KEEP = "k";
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     /** Short, because later files wait: one of them may have to replace the unavailable one. */
@@ -65,6 +64,8 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     private final SenderInbox senderInbox;
     private final long maxBytes;
     private final Clock clock;
+    private final Batches batches;
+    private final Persons persons;
     private final Signal chosen = new Signal();
 
     /** By the number of the file. Only the thread that fetches uses it. */
@@ -74,6 +75,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     public SentFiles(
             Database database,
             Datasets datasets,
+            Persons persons,
             OutgoingMessages messages,
             CommandRecords records,
             InboxFolder inbox,
@@ -82,6 +84,8 @@ public final class SentFiles implements DocumentAction, ButtonAction {
             long maxBytes,
             Clock clock) {
         this.clock = clock;
+        this.batches = new Batches(clock);
+        this.persons = persons;
         this.maxBytes = maxBytes;
         this.database = database;
         this.datasets = datasets;
@@ -92,26 +96,9 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         this.senderInbox = senderInbox;
     }
 
-    /**
-     * A file that is not in the inbox yet.
-     *
-     * @param folder where it goes, once that is known
-     * @param sender for whom its account stands in that dataset
-     */
-    private record Sent(
-            long number,
-            String key,
-            long userId,
-            long chatId,
-            String messageKey,
-            String fileId,
-            String name,
-            String folder,
-            Optional<String> sender) {}
-
     @Override
     public String word() {
-        return "send";
+        return WORD;
     }
 
     @Override
@@ -120,21 +107,18 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     }
 
     @Override
-    public Content.Text answer(Transaction transaction, CommandCall sent, Incoming.Document document) {
+    public void answer(Transaction transaction, CommandCall sent, Incoming.Document document) {
         if (!sent.person().may(role(), Optional.empty())) {
             records.refuse(transaction, sent.key(), sent.person().id(), document.name());
-            return Content.Text.of(Commands.notPermitted(sent.texts(), role()));
+            Content.Text refusal = Content.Text.of(Commands.notPermitted(sent.texts(), role()));
+            messages.put(transaction, sent.messageKey(), sent.chatId(), refusal);
+            return;
         }
-        Texts texts = sent.texts();
-        if (document.bytes() > maxBytes) {
-            return notTaken(
-                    document.name(),
-                    texts.get("send.large", texts.bytes(document.bytes()), texts.bytes(maxBytes)),
-                    texts);
-        }
-        String problem = InboxFolder.problem("", document.name());
-        if (!problem.isEmpty()) {
-            return notTaken(document.name(), texts.get(problem), texts);
+        Batch batch = batches.join(transaction, sent);
+        Optional<String> problem = problem(document, sent.texts());
+        if (problem.isPresent()) {
+            show(transaction, batch.with(new Batch.Ended(document.name(), problem, false)));
+            return;
         }
         transaction.update(
                 "insert into sent_file (update_key, user_id, chat_id, message_key, file_id, name)"
@@ -142,148 +126,152 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 sent.key(),
                 sent.person().id(),
                 sent.chatId(),
-                sent.messageKey(),
+                batch.messageKey(),
                 document.fileId(),
                 document.name());
-        List<Dataset> offered = datasets.all().stream()
-                .filter(dataset -> sent.person().sees(dataset.dataset()))
-                .toList();
-        boolean hasNoChoice = !sent.person().seesAll()
-                && offered.size() == 1
-                && !Contacts.ofAccount(transaction, sent.person().id()).isEmpty();
-        Optional<Dataset> clear = offered.stream()
-                .filter(dataset -> hasNoChoice || document.name().startsWith(dataset.dataset() + ".rejects"))
-                .findFirst();
-        if (clear.isPresent()) {
-            choose(transaction, sent.key(), clear.get().dataset());
-            return takes(document.name(), texts);
-        }
-        return question(transaction, sent, document.name(), offered);
+        evidentDataset(transaction, sent.person(), document.name())
+                .ifPresent(dataset -> choose(transaction, sent.key(), dataset, document.name()));
+        show(transaction, batch);
     }
 
+    private Optional<String> problem(Incoming.Document document, Texts texts) {
+        if (document.bytes() > maxBytes) {
+            return Optional.of(texts.get("send.large", texts.bytes(document.bytes()), texts.bytes(maxBytes)));
+        }
+        String problem = InboxFolder.problem("", document.name());
+        return problem.isEmpty() ? Optional.empty() : Optional.of(texts.get(problem));
+    }
+
+    private Optional<String> evidentDataset(Transaction transaction, Person person, String name) {
+        List<Dataset> offered = offered(person);
+        boolean hasNoChoice = !person.seesAll()
+                && offered.size() == 1
+                && !Contacts.ofAccount(transaction, person.id()).isEmpty();
+        return offered.stream()
+                .map(Dataset::dataset)
+                .filter(dataset -> hasNoChoice || name.startsWith(dataset + ".rejects"))
+                .findFirst();
+    }
+
+    private List<Dataset> offered(Person person) {
+        return datasets.all().stream()
+                .filter(dataset -> person.sees(dataset.dataset()))
+                .toList();
+    }
+
+    /** Keeps a batch, and brings its message up to date. */
+    private void show(Transaction transaction, Batch batch) {
+        batches.keep(transaction, batch);
+        Optional<Person> person = persons.find(transaction, batch.userId())
+                .or(() -> SenderChats.onlySender(transaction, persons, batch.userId()));
+        BatchText text = new BatchText(
+                batch,
+                SentFile.ofMessage(transaction, batch.messageKey()),
+                person.map(this::offered).orElse(List.of()),
+                person.filter(Person::seesAll).isPresent(),
+                messages.texts(transaction, batch.chatId()));
+        messages.put(transaction, batch.messageKey(), batch.chatId(), text.content());
+    }
+
+    /** The button names one file, and answers for all undecided files of its message. */
     @Override
     public String press(Transaction transaction, ButtonCall press) {
         String argument = press.argument();
-        boolean keeps = argument.startsWith(KEEP);
-        boolean replaces = argument.startsWith(REPLACE);
-        String[] parts = argument.substring(keeps || replaces ? 1 : 0).split(":", 2);
+        SameName same = argument.startsWith(KEEP)
+                ? SameName.KEEP_BOTH
+                : argument.startsWith(REPLACE) ? SameName.REPLACE : SameName.REFUSE;
+        String[] parts = argument.substring(same == SameName.REFUSE ? 0 : 1).split(":", 2);
         String folder = parts.length == 2 ? parts[1] : "";
         boolean may =
                 folder.isEmpty() ? press.person().seesAll() : press.person().sees(folder);
-        Optional<Sent> waiting = parts[0].matches("\\d{1,18}")
+        Optional<SentFile> waiting = parts[0].matches("\\d{1,18}")
                         && InboxFolder.problem(folder, "name").isEmpty()
                 ? transaction.first(
                         "select * from sent_file where seq = ? and folder is null",
-                        SentFiles::read,
+                        SentFile::read,
                         Long.valueOf(parts[0]))
                 : Optional.empty();
         if (!may || waiting.filter(file -> file.chatId() == press.chatId()).isEmpty()) {
             return press.texts().get("send.taken");
         }
-        Sent file = waiting.get();
-        String name = file.name();
-        if (keeps) {
-            for (int number = 2; isUsed(transaction, folder, name); number++) {
-                name = UsedNames.numbered(file.name(), number);
-            }
-            transaction.update("update sent_file set name = ? where seq = ?", name, file.number());
-        } else if (!replaces && wouldOverwrite(transaction, file, folder)) {
-            messages.put(transaction, file.messageKey(), press.chatId(), replaceOrKeep(file, folder, press.texts()));
-            return "";
-        }
-        choose(transaction, file.key(), folder);
-        messages.put(transaction, file.messageKey(), press.chatId(), takes(name, press.texts()));
+        place(transaction, batches.of(transaction, waiting.get()), folder, same);
         return "";
     }
 
-    /** Contracts without a series overwrite unasked, as in earlier releases. A sender's file never overwrites. */
-    private boolean wouldOverwrite(Transaction transaction, Sent file, String folder) {
-        return datasets.named(folder).isPresent()
-                && datasets.contract(folder)
-                        .map(contract -> contract.series().isPresent())
-                        .orElse(true)
-                && transaction
-                        .first(
-                                "select sender from contact where telegram = ? and dataset = ?",
-                                row -> row.getString(1),
-                                file.userId(),
-                                folder)
-                        .isEmpty()
-                && isUsed(transaction, folder, file.name());
+    /** With {@code REFUSE}, the files whose names are in use stay undecided, and the message asks about them. */
+    private void place(Transaction transaction, Batch batch, String folder, SameName same) {
+        List<SentFile> files = SentFile.ofMessage(transaction, batch.messageKey()).stream()
+                .filter(SentFile::isUndecided)
+                .toList();
+        Batch.Answer answer = batch.answer()
+                .filter(given -> given.folder().equals(folder))
+                .orElseGet(() -> new Batch.Answer(folder, folder.isEmpty() ? commonFolder(files) : ""));
+        Set<String> seen = new HashSet<>();
+        for (SentFile file : files) {
+            String wanted = answer.prefix() + file.name();
+            String path = same == SameName.KEEP_BOTH ? freePath(transaction, folder, wanted) : wanted;
+            boolean repeats = !seen.add(wanted);
+            boolean asks = same == SameName.REFUSE
+                    && !isOfSender(transaction, file, folder)
+                    && (repeats || (protectsNames(folder) && isUsed(transaction, folder, path)));
+            if (!asks) {
+                choose(transaction, file.key(), folder, path);
+            }
+        }
+        show(transaction, batch.with(answer));
     }
 
-    private boolean isUsed(Transaction transaction, String folder, String name) {
-        return names.isUsed(folder + "/" + name)
-                || transaction
-                        .first("select seq from sent_file where folder = ? and name = ?", row -> true, folder, name)
-                        .isPresent();
+    /** Files for a new dataset share a folder, which gets one proposal for each kind of table. It is never that of another dataset. */
+    private String commonFolder(List<SentFile> files) {
+        if (files.size() < 2) {
+            return "";
+        }
+        String name = CommonName.of(files.stream().map(SentFile::name).toList());
+        String free = name;
+        for (int number = 2;
+                datasets.named(free).isPresent() || !datasets.inFolder(free).isEmpty();
+                number++) {
+            free = name + " (" + number + ")";
+        }
+        return free + "/";
     }
 
-    private Content.Text replaceOrKeep(Sent file, String folder, Texts texts) {
-        return new Content.Text(
-                new HtmlText(texts).text("📥 ").say("upload.same", file.name()).markup(),
-                List.of(List.of(
-                        new Button(texts.get("send.replace"), action(REPLACE, file.number(), folder)),
-                        new Button(texts.get("send.keep"), action(KEEP, file.number(), folder)))),
-                false);
+    private String freePath(Transaction transaction, String folder, String wanted) {
+        String path = wanted;
+        for (int number = 2; isUsed(transaction, folder, path); number++) {
+            path = UsedNames.numbered(wanted, number);
+        }
+        return path;
     }
 
-    private void choose(Transaction transaction, String key, String folder) {
+    /** Contracts without a series overwrite unasked, as in earlier releases. */
+    private boolean protectsNames(String folder) {
+        return folder.isEmpty()
+                || (datasets.named(folder).isPresent()
+                        && datasets.contract(folder)
+                                .map(contract -> contract.series().isPresent())
+                                .orElse(true));
+    }
+
+    /** A sender's file never overwrites. */
+    private static boolean isOfSender(Transaction transaction, SentFile file, String folder) {
+        return transaction.exists("select 1 from contact where telegram = ? and dataset = ?", file.userId(), folder);
+    }
+
+    private boolean isUsed(Transaction transaction, String folder, String path) {
+        return names.isUsed(SentFile.place(folder, path))
+                || transaction.exists("select 1 from sent_file where folder = ? and name = ?", folder, path);
+    }
+
+    private void choose(Transaction transaction, String key, String folder, String path) {
         transaction.update(
-                "update sent_file set folder = ?, sender = (select sender from contact where telegram = user_id and dataset = ?) where update_key = ?",
+                "update sent_file set folder = ?, name = ?,"
+                        + " sender = (select sender from contact where telegram = user_id and dataset = ?) where update_key = ?",
                 folder,
+                path,
                 folder,
                 key);
         transaction.afterCommit(chosen::raise);
-    }
-
-    private Content.Text question(Transaction transaction, CommandCall sent, String name, List<Dataset> offered) {
-        long number = transaction
-                .first("select seq from sent_file where update_key = ?", row -> row.getLong(1), sent.key())
-                .orElseThrow();
-        List<List<Button>> buttons = new ArrayList<>();
-        offered.stream()
-                .filter(dataset -> Button.fits(action(KEEP, number, dataset.dataset())))
-                .limit(MOST_BUTTONS)
-                .forEach(dataset -> buttons.add(List.of(new Button(
-                        UntrustedText.line(dataset.title(), LONGEST_LABEL), action("", number, dataset.dataset())))));
-        if (sent.person().seesAll()) {
-            buttons.add(List.of(new Button(sent.texts().get("send.new"), action("", number, ""))));
-        }
-        return new Content.Text(
-                new HtmlText(sent.texts())
-                        .text("📥 ")
-                        .name(name)
-                        .line()
-                        .say("send.what")
-                        .markup(),
-                buttons,
-                false);
-    }
-
-    private String action(String answer, long number, String folder) {
-        return word() + ":" + answer + number + ":" + folder;
-    }
-
-    private static Content.Text takes(String name, Texts texts) {
-        return Content.Text.of(new HtmlText(texts).text("⏳ ").name(name).markup());
-    }
-
-    private static Content.Text taken(Sent file, Texts texts) {
-        return Content.Text.of(new HtmlText(texts)
-                .say(file.sender().isPresent() ? "contact.received" : "send.inbox", file.name())
-                .markup());
-    }
-
-    private static Content.Text notTaken(String name, String problem, Texts texts) {
-        return Content.Text.of(new HtmlText(texts)
-                .text("❌ ")
-                .name(name)
-                .line()
-                .say("file.failed")
-                .text(" ")
-                .sentence(problem)
-                .markup());
     }
 
     /** Is raised when there is something to fetch. */
@@ -293,18 +281,18 @@ public final class SentFiles implements DocumentAction, ButtonAction {
 
     /** Fetches the next file; returns how long there will be nothing to do. */
     public Duration fetchNext(FileSource source) {
-        Optional<Sent> next = database.inTransaction(transaction -> transaction.first(
+        Optional<SentFile> next = database.inTransaction(transaction -> transaction.first(
                 "select * from sent_file where folder is not null order by seq fetch first 1 rows only",
-                SentFiles::read));
+                SentFile::read));
         if (next.isEmpty()) {
             return IDLE;
         }
-        Sent file = next.get();
+        SentFile file = next.get();
         try (InputStream content = source.open(file.fileId())) {
             if (file.sender().isPresent()) {
                 end(file, putOfSender(file, file.sender().get(), content));
             } else {
-                inbox.put(file.folder().isEmpty() ? file.name() : file.folder() + "/" + file.name(), content);
+                put(file.folder().orElseThrow(), file.path(), content);
                 end(file, Optional.empty());
             }
         } catch (RefusedUploadException e) {
@@ -320,7 +308,14 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         return Duration.ZERO;
     }
 
-    private Duration retryOrGiveUp(Sent file) {
+    private void put(String folder, String path, InputStream content) throws IOException {
+        if (folder.isEmpty()) {
+            inbox.markAsNew(path);
+        }
+        inbox.put(SentFile.place(folder, path), content);
+    }
+
+    private Duration retryOrGiveUp(SentFile file) {
         Instant since = unavailableSince.computeIfAbsent(file.number(), number -> clock.instant());
         if (clock.instant().isBefore(since.plus(UNAVAILABLE_TIMEOUT))) {
             return IDLE;
@@ -331,10 +326,11 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     }
 
     /** Returns why the file is not taken. */
-    private Optional<String> putOfSender(Sent file, String name, InputStream content) throws IOException {
-        Optional<DatasetContract> contract = datasets.contract(file.folder());
-        if (contract.isEmpty() && datasets.named(file.folder()).isPresent()) {
-            throw new IOException("the contract of " + file.folder() + " is not read yet");
+    private Optional<String> putOfSender(SentFile file, String name, InputStream content) throws IOException {
+        String folder = file.folder().orElseThrow();
+        Optional<DatasetContract> contract = datasets.contract(folder);
+        if (contract.isEmpty() && datasets.named(folder).isPresent()) {
+            throw new IOException("the contract of " + folder + " is not read yet");
         }
         Texts texts = database.inTransaction(transaction -> messages.texts(transaction, file.chatId()));
         Optional<Sender> sender = contract.flatMap(known -> known.senders().named(name));
@@ -342,37 +338,22 @@ public final class SentFiles implements DocumentAction, ButtonAction {
             return Optional.of(texts.get("contact.gone"));
         }
         try {
-            senderInbox.put(contract.orElseThrow(), name, file.name(), SenderInbox.SameName.KEEP_BOTH, content);
+            senderInbox.put(contract.orElseThrow(), name, file.name(), SameName.KEEP_BOTH, content);
             return Optional.empty();
         } catch (RefusedUploadException e) {
             return Optional.of(e.inWords(texts));
         }
     }
 
-    private static Sent read(ResultSet row) throws SQLException {
-        return new Sent(
-                row.getLong("seq"),
-                row.getString("update_key"),
-                row.getLong("user_id"),
-                row.getLong("chat_id"),
-                row.getString("message_key"),
-                row.getString("file_id"),
-                row.getString("name"),
-                Transaction.text(row, "folder").orElse(""),
-                Transaction.text(row, "sender"));
-    }
-
-    private void end(Sent file, Optional<String> problem) {
+    private void end(SentFile file, Optional<String> problem) {
         unavailableSince.remove(file.number());
         database.change(transaction -> {
-            Texts texts = messages.texts(transaction, file.chatId());
-            messages.put(
-                    transaction,
-                    file.messageKey(),
-                    file.chatId(),
-                    problem.map(why -> notTaken(file.name(), why, texts)).orElseGet(() -> taken(file, texts)));
-            records.sent(transaction, file.key(), file.userId(), file.folder() + "/" + file.name(), problem);
+            String path = file.folder().orElseThrow() + "/" + file.path();
+            records.sent(transaction, file.key(), file.userId(), path, problem);
             transaction.update("delete from sent_file where seq = ?", file.number());
+            Batch.Ended ended =
+                    new Batch.Ended(file.name(), problem, file.sender().isPresent());
+            show(transaction, batches.of(transaction, file).with(ended));
         });
     }
 }

@@ -77,11 +77,7 @@ public final class Commands implements IncomingHandler {
         Texts texts = messages.texts(transaction, said.chatId());
         if (said.document().isPresent()) {
             CommandCall sent = new CommandCall(key, person, said.chatId(), messageKey, List.of(), texts);
-            messages.put(
-                    transaction,
-                    messageKey,
-                    said.chatId(),
-                    documents.answer(transaction, sent, said.document().get()));
+            documents.answer(transaction, sent, said.document().get());
             return;
         }
         if (said.text().isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * The private chats of senders. An account that only stands for a sender can send files and say which dataset they are for;
  * no command and no other button reaches the handler.
  */
-final class SenderChats {
+public final class SenderChats {
     /** Begins the action of the buttons that choose a file's dataset. */
     private static final String CHOOSE_DATASET = "send:";
 
@@ -45,7 +45,7 @@ final class SenderChats {
         if (incoming instanceof Incoming.PressedButton pressed
                 && pressed.chatId() == pressed.userId()
                 && pressed.action().startsWith(CHOOSE_DATASET)) {
-            Optional<Person> sender = onlySender(transaction, pressed.userId());
+            Optional<Person> sender = onlySender(transaction, persons, pressed.userId());
             sender.ifPresent(person -> handler.answerButton(transaction, key, pressed, person));
             return sender.isPresent();
         }
@@ -57,7 +57,7 @@ final class SenderChats {
         String name = said.userName().orElse("");
         Optional<Contact> invited =
                 code.flatMap(secret -> Contacts.accept(transaction, secret, said.userId(), name, clock.instant()));
-        Optional<Person> sender = onlySender(transaction, said.userId());
+        Optional<Person> sender = onlySender(transaction, persons, said.userId());
         if (invited.isEmpty()
                 && (sender.isEmpty()
                         || code.flatMap(secret -> persons.accept(transaction, secret.text(), said.userId(), name))
@@ -83,7 +83,8 @@ final class SenderChats {
         return true;
     }
 
-    private Optional<Person> onlySender(Transaction transaction, long userId) {
+    /** The rights of an account that only stands for senders; empty for any other. */
+    public static Optional<Person> onlySender(Transaction transaction, Persons persons, long userId) {
         List<String> theirs = Contacts.ofAccount(transaction, userId).stream()
                 .map(Contact::dataset)
                 .toList();
