@@ -232,6 +232,7 @@ final class Bot implements AutoCloseable {
         parts.userName = userName;
         SendMessages send = sendMessages(messenger);
         workers.add(BackgroundWorker.start("answer", parts.toAnswer, answerUpdates::answerStored));
+        poll("period-messages", parts.periodMessages.signal(), parts.periodMessages::update);
         workers.add(send.startUploads(parts.toSend));
         workers.add(BackgroundWorker.start("send", parts.toSend, send::sendDue));
         workers.add(BackgroundWorker.start("fetch", parts.sentFiles.signal(), () -> parts.sentFiles.fetchNext(sent)));

@@ -30,6 +30,7 @@ import io.landfall.drafting.worker.WorkerPool;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -173,13 +174,14 @@ public final class BotMain {
         }
     }
 
-    /** Everyone sees what a sender may do; admins see the rest in their own chats. */
+    /** Everyone sees the day's commands; admins also see those for people, in their own chats. */
     private static boolean showMenus(BotSettings settings, TelegramApi api, Bot bot) throws UnreachableException {
+        List<Long> admins = bot.parts.database.inTransaction(bot.parts.persons::admins);
         for (String language : Texts.LANGUAGES) {
             Texts texts = Texts.in(language);
             Optional<String> audience = Optional.of(language).filter(other -> !other.equals(settings.language()));
             api.showMenu(bot.menu(Role.SENDER, texts), audience, Optional.empty());
-            for (long admin : settings.allowed()) {
+            for (long admin : admins) {
                 api.showMenu(bot.menu(Role.ADMIN, texts), audience, Optional.of(admin));
             }
         }

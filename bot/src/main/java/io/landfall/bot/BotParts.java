@@ -8,6 +8,7 @@ import io.landfall.bot.chat.file.WaitingFiles;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.chat.period.PeriodMessages;
 import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.control.WorkbookOrders;
@@ -22,6 +23,7 @@ import io.landfall.bot.notice.schedule.WatchDatasets;
 import io.landfall.bot.page.account.WebAccounts;
 import io.landfall.bot.page.deletion.FollowDeletions;
 import io.landfall.bot.page.period.HeldNotices;
+import io.landfall.bot.page.period.PeriodStatements;
 import io.landfall.bot.page.rows.RowDownloads;
 import io.landfall.bot.page.server.PageChanges;
 import io.landfall.bot.page.server.WebCommands;
@@ -103,6 +105,8 @@ final class BotParts {
     final DatasetRemarks remarks;
     final RowDownloads rowDownloads;
     final KeptTotals totals;
+    final PeriodStatements statements;
+    final PeriodMessages periodMessages;
     final KeptFileTotals fileTotals;
     final ReceiptWriter receipts;
     final SendReceipts sendReceipts;
@@ -161,6 +165,9 @@ final class BotParts {
         this.webCommands = new WebCommands(database, events, records, clock);
         this.remarks = new DatasetRemarks(histories, hdfs);
         this.totals = new KeptTotals(database, settings.rows(), remarks, changes::touch, clock);
+        this.statements = new PeriodStatements(histories, totals, hdfs);
+        this.periodMessages =
+                new PeriodMessages(database, datasets, persons, remarks, totals, statements, messages, clock);
         this.rowDownloads = new RowDownloads(settings.rows(), datasets, histories);
         this.fileTotals = new KeptFileTotals(settings.rows(), clock);
         this.receipts = new ReceiptWriter(datasets, fileTotals);

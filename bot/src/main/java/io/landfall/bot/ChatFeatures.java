@@ -13,6 +13,8 @@ import io.landfall.bot.chat.file.UnusualButtons;
 import io.landfall.bot.chat.people.InviteCommand;
 import io.landfall.bot.chat.people.PeopleCommand;
 import io.landfall.bot.chat.people.PersonButton;
+import io.landfall.bot.chat.period.PeriodButtons;
+import io.landfall.bot.chat.period.TotalsCommand;
 import io.landfall.bot.chat.subscription.LanguageCommand;
 import io.landfall.bot.chat.subscription.MessagesCommand;
 import io.landfall.bot.control.AcceptButton;
@@ -31,15 +33,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The list of the chat's commands and buttons. */
 final class ChatFeatures {
     private final BotParts parts;
+    private final List<BotCommand> offered;
     private final List<BotCommand> commands;
 
     ChatFeatures(BotParts parts) {
         this.parts = parts;
-        this.commands = chatCommands();
+        List<BotCommand> daily = dailyCommands();
+        List<BotCommand> others = otherCommands();
+        this.offered = Stream.concat(daily.stream(), Stream.of(new HelpCommand(daily, others)))
+                .toList();
+        this.commands = Stream.concat(offered.stream(), others.stream()).toList();
     }
 
     /** Passes each text, file and pressed button to its feature. */
@@ -57,46 +65,35 @@ final class ChatFeatures {
     /** Commands with what they do, for the menu of people with a role. */
     Map<String, String> menu(Role role, Texts texts) {
         Map<String, String> menu = new LinkedHashMap<>();
-        commands.stream()
+        offered.stream()
                 .filter(command -> command.role().compareTo(role) <= 0)
                 .forEach(command -> menu.put(command.word(), command.purpose(texts)));
         return menu;
     }
 
-    private List<BotCommand> chatCommands() {
-        List<BotCommand> explained = new ArrayList<>(List.of(
-                new StartCommand(parts.datasets, parts.chats),
-                new BotStatusCommand(
-                        parts.owed,
-                        parts.files,
-                        new Mounts(),
-                        new Services(),
-                        parts.paused,
-                        parts.lastSeen,
-                        parts.clock),
-                new FilesCommand(parts.files, parts.datasets, parts.messages),
-                new QuestionsCommand(parts.files, parts.questions, parts.messages),
+    /** What the menu and {@code /help} offer. */
+    private List<BotCommand> dailyCommands() {
+        return List.of(
+                new TotalsCommand(parts.datasets, parts.periodMessages, parts.clock),
+                parts.owed,
                 new ReportCommand(parts.datasets, parts.messages, parts.pending, parts.clock),
+                new QuestionsCommand(parts.files, parts.questions, parts.messages),
+                new FilesCommand(parts.files, parts.datasets, parts.messages),
+                parts.accounts.chatCommand(parts.settings.here()),
+                new InviteCommand(parts.persons, parts.datasets, parts.records, () -> parts.userName),
+                new PeopleCommand(parts.persons),
                 new MessagesCommand(parts.datasets, parts.chats, parts.messages),
-                new LanguageCommand(parts.messages)));
-
-        explained.addAll(operatingCommands());
-        explained.add(parts.accounts.chatCommand(parts.settings.here()));
-        return withHelp(explained);
+                new LanguageCommand(parts.messages));
     }
 
-    private List<BotCommand> operatingCommands() {
-        List<BotCommand> operating = new ArrayList<>(VerbCommand.all(parts.datasets, parts.pending));
-        operating.add(new BotDeploymentsCommand(new Deployments()));
-        operating.add(new InviteCommand(parts.persons, parts.datasets, parts.records, () -> parts.userName));
-        operating.add(new PeopleCommand(parts.persons));
-        return operating;
-    }
-
-    private static List<BotCommand> withHelp(List<BotCommand> explained) {
-        List<BotCommand> all = new ArrayList<>(explained);
-        all.add(1, new HelpCommand(explained));
-        return all;
+    private List<BotCommand> otherCommands() {
+        List<BotCommand> others = new ArrayList<>();
+        others.add(new StartCommand(parts.datasets, parts.chats));
+        others.add(new BotStatusCommand(
+                parts.owed, parts.files, new Mounts(), new Services(), parts.paused, parts.lastSeen, parts.clock));
+        others.addAll(VerbCommand.all(parts.datasets, parts.pending));
+        others.add(new BotDeploymentsCommand(new Deployments()));
+        return others;
     }
 
     private List<ButtonAction> buttons() {
@@ -104,6 +101,8 @@ final class ChatFeatures {
                 parts.sentFiles,
                 parts.rejectsButton,
                 parts.heldNotices,
+                new PeriodButtons(
+                        parts.datasets, parts.periodMessages, parts.heldNotices, parts.pending, parts.messages),
                 new DetailsButton(parts.files, parts.datasets, parts.messages),
                 new FileReportButton(parts.files, parts.reports, parts.deliveries),
                 FileCommandButton.again(parts.files, parts.pending),

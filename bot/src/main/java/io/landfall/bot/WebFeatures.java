@@ -188,7 +188,7 @@ final class WebFeatures {
                         parts.webCommands,
                         parts.clock)
                 .addTo(routes);
-        new StatementPages(parts.datasets, parts.histories, parts.totals, parts.hdfs).addTo(routes);
+        new StatementPages(parts.datasets, parts.statements).addTo(routes);
     }
 
     private void addHome(JavalinDefaultRoutingApi routes) {

@@ -371,11 +371,7 @@ class BotInTheChatTest {
     @Test
     void answersWhyThereIsNoReport() throws Exception {
         bot.take(TestEvents.arrived(FILE));
-        chat.sendAsUser(ChatServer.YOU, "/report");
-        Message choice = await(message -> message.replyMarkup().isPresent());
-        InlineButton button =
-                choice.replyMarkup().orElseThrow().inlineKeyboard().get(0).get(0);
-        chat.press(ChatServer.YOU, choice.messageId(), button.callbackData().orElseThrow());
+        chat.sendAsUser(ChatServer.YOU, "/report climate-daily");
         await(message -> text(message).startsWith("⏳ Requested the report of "));
         Eventually.holds(() -> bot.published.size() == 1);
         bot.take(TestEvents.report(new EventData.CommandResult(

@@ -2,8 +2,6 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.text.Texts;
-import io.landfall.contract.command.Role;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +55,13 @@ class LanguagesTest {
     @Test
     void answersEveryCommandInTheLanguageOfWhoeverWroteFirst() throws Exception {
         assertThat(says("ru", "/start")).contains("Что я умею");
-        for (String command : bot.bot.menu(Role.ADMIN, Texts.in("en")).keySet()) {
+        List<String> commands = Pattern.compile("(?m)^/(\\w+) – ")
+                .matcher(says("en", "/help") + "\n" + says("en", "/help all"))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        assertThat(commands).contains("totals", "savepoint");
+        for (String command : commands) {
             for (String words : List.of("", " climate-daily", " nothing x", " climate-daily 2012-01-01 2012-12-31")) {
                 assertThat(ownWords(says("en", "/" + command + words)))
                         .as("/%s%s", command, words)

@@ -110,7 +110,8 @@ class PeopleTest {
                 .contains("climate-daily/")
                 .doesNotContain("hourly");
         assertThat(says(8, "/start " + code)).contains("would like to use Landfall");
-        assertThat(says(7, "/help")).contains("/reprocess").doesNotContain("/rollback", "/invite");
+        assertThat(says(7, "/help")).contains("/totals").doesNotContain("/reprocess", "/invite");
+        assertThat(says(7, "/help all")).contains("/reprocess").doesNotContain("/rollback");
 
         assertThat(says(7, "/pause climate-daily")).contains("it needs the role admin");
         assertThat(says(7, "/reprocess climate-hourly a.csv")).contains("You may not do this to that dataset");

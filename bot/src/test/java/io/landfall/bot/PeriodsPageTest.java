@@ -331,7 +331,7 @@ class PeriodsPageTest {
         offices.look();
     }
 
-    private static Change.Cause cause(Change.Kind kind) {
+    static Change.Cause cause(Change.Kind kind) {
         return new Change.Cause(kind, "", Instant.EPOCH, "web:Anna", Message.NONE, 0);
     }
 

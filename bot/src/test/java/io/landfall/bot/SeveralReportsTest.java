@@ -159,9 +159,6 @@ class SeveralReportsTest {
         offices.seal("a.csv", "North", 1);
         save("memo", Occasion.TIMES);
 
-        offices.lone.receive(TestUpdates.text(1, LoneBot.CHAT, "/report"));
-        offices.lone.show();
-        assertThat(offices.lone.messenger.shown).anyMatch(message -> message.contains("The memo last month"));
         offices.lone.receive(TestUpdates.text(2, LoneBot.CHAT, "/report climate-daily the Memo 2026-02-01 2026-02-28"));
         offices.lone.receive(TestUpdates.press(3, 1, "report:climate-daily/memo"));
         offices.lone.receive(TestUpdates.press(4, 1, "report:climate-daily/deleted"));

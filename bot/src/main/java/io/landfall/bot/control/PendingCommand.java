@@ -1,5 +1,8 @@
 package io.landfall.bot.control;
 
+import io.landfall.bot.chat.command.NextStep;
+import io.landfall.bot.chat.command.PeriodLink;
+import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
@@ -17,6 +20,7 @@ import java.util.Optional;
  * @param ready whether the documents of a report exist
  * @param message details of the outcome; external text
  * @param table what the chat gets when it is done
+ * @param totals the totals that it concerns, to which its result leads
  */
 public record PendingCommand(
         String subject,
@@ -24,32 +28,42 @@ public record PendingCommand(
         boolean ready,
         Optional<Outcome> outcome,
         Message message,
-        Optional<Content.Table> table) {
+        Optional<Content.Table> table,
+        Optional<PeriodLink> totals) {
     /** A command without a result. */
     public static PendingCommand of(String typed) {
-        return new PendingCommand(typed, Optional.empty(), false, Optional.empty(), Message.NONE, Optional.empty());
+        return open(typed, Optional.empty(), Optional.empty());
     }
 
     /** A command that makes a table, without a result. */
     public static PendingCommand ofTable(String subject, Content.Table table) {
-        return new PendingCommand(subject, Optional.empty(), false, Optional.empty(), Message.NONE, Optional.of(table));
+        return open(subject, Optional.empty(), Optional.of(table));
     }
 
     /** A report without a result. */
     public static PendingCommand ofReport(String title, String period) {
-        return new PendingCommand(title, Optional.of(period), false, Optional.empty(), Message.NONE, Optional.empty());
+        return open(title, Optional.of(period), Optional.empty());
+    }
+
+    private static PendingCommand open(String subject, Optional<String> period, Optional<Content.Table> table) {
+        return new PendingCommand(subject, period, false, Optional.empty(), Message.NONE, table, Optional.empty());
+    }
+
+    PendingCommand about(Optional<PeriodLink> link) {
+        return new PendingCommand(subject, reportPeriod, ready, outcome, message, table, link);
     }
 
     /** The report's documents exist. */
     public PendingCommand madeReady() {
-        return new PendingCommand(subject, reportPeriod, true, outcome, message, table);
+        return new PendingCommand(subject, reportPeriod, true, outcome, message, table, totals);
     }
 
     /** The command has a result; later results are ignored. */
     public PendingCommand answered(Outcome newOutcome, Message newMessage) {
         return outcome.isPresent()
                 ? this
-                : new PendingCommand(subject, reportPeriod, ready, Optional.of(newOutcome), named(newMessage), table);
+                : new PendingCommand(
+                        subject, reportPeriod, ready, Optional.of(newOutcome), named(newMessage), table, totals);
     }
 
     /** The job gets only the id of a file. The name of one that it does not know follows the dataset in what was typed. */
@@ -69,7 +83,16 @@ public record PendingCommand(
         return result;
     }
 
-    /** The current text of the message that answers the command. */
+    /** The message that answers the command. Once that has ended, it has a button for the next step. */
+    Content.Text content(Texts texts) {
+        if (!ready && outcome.isEmpty()) {
+            return Content.Text.of(html(texts));
+        }
+        List<List<Button>> next = totals.map(link -> List.of(List.of(link.button(texts.get("day.totals")))))
+                .orElseGet(() -> NextStep.day(texts));
+        return new Content.Text(html(texts), next, false);
+    }
+
     String html(Texts texts) {
         boolean done = ready || outcome.equals(Optional.of(Outcome.DONE));
         HtmlText text = new HtmlText(texts).text(done ? "✅ " : outcome.isPresent() ? "❌ " : "⏳ ");

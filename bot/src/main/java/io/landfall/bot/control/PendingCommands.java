@@ -2,6 +2,7 @@ package io.landfall.bot.control;
 
 import io.landfall.bot.chat.command.ButtonCall;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.PeriodLink;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.MessageRequest;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
@@ -15,9 +16,11 @@ import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import java.time.Clock;
@@ -89,9 +92,19 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
                     commandId,
                     asked.chatId(),
                     asked.messageKey(),
-                    Json.text(command));
+                    Json.text(command.about(totalsOf(request))));
         }
-        return Content.Text.of(command.html(asked.texts()));
+        return command.content(asked.texts());
+    }
+
+    private static Optional<PeriodLink> totalsOf(Request request) {
+        String period = Optional.ofNullable(request.arguments().get(Argument.PERIOD.key()))
+                .flatMap(CalendarPeriod::parse)
+                .map(CalendarPeriod::id)
+                .orElse(PeriodLink.LATEST);
+        return request.find(Argument.DATASET)
+                .filter(any -> request.verb() != Verb.DISCARD)
+                .map(dataset -> PeriodLink.of(PeriodLink.Step.OPEN, dataset, period));
     }
 
     /** The command with this id, if it was given in a chat. */
@@ -117,7 +130,7 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
                     published.chatId(),
                     ProposalQuestion.in(changed.message())
                             .map(question -> AcceptButton.asking(commandId, question, texts))
-                            .orElseGet(() -> Content.Text.of(changed.html(texts))));
+                            .orElseGet(() -> changed.content(texts)));
         });
     }
 

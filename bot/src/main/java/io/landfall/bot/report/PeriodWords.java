@@ -1,6 +1,7 @@
 package io.landfall.bot.report;
 
 import io.landfall.bot.report.ReportArguments.Period;
+import io.landfall.contract.internal.history.CalendarPeriod;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
@@ -15,11 +16,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Days as people write them, in English and Russian: two days, a year, a month, {@code last week}, {@code апрель 2012}. */
-final class PeriodWords {
+public final class PeriodWords {
     private static final int SHORTEST_NAME = 3;
     private static final List<Locale> LANGUAGES = List.of(Locale.ENGLISH, Locale.forLanguageTag("ru"));
 
     private PeriodWords() {}
+
+    /** The day, week, month, quarter or year that is meant; empty if the words mean other days, or none. */
+    public static Optional<CalendarPeriod> ofCalendar(List<String> words, LocalDate today) {
+        return read(words, today)
+                .flatMap(days -> Stream.of(CalendarPeriod.Length.values())
+                        .map(length -> CalendarPeriod.on(length, days.from()))
+                        .filter(period -> days.equals(new Period(period.first(), period.last())))
+                        .findFirst())
+                .flatMap(period -> CalendarPeriod.parse(period.id()));
+    }
 
     /** The days that are meant; empty if that is not clear. */
     static Optional<Period> read(List<String> words, LocalDate today) {

@@ -4,7 +4,8 @@ import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
 import io.landfall.bot.chat.command.CommandCall;
-import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.command.NextStep;
+import io.landfall.bot.chat.command.PeriodLink;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.control.PendingCommand;
@@ -20,7 +21,6 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -29,11 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** {@code /report}: offers the datasets, or asks for the report of one; its buttons do the same. The title of a saved form may follow the dataset. */
+/** {@code /report}: offers the datasets, or asks for the report of one. The title of a saved form may follow the dataset. */
 public final class ReportCommand implements BotCommand, ButtonAction {
-    private static final int MOST_BUTTONS = 40;
-    private static final int LONGEST_LABEL = 40;
-    private static final int MAX_TITLE_LENGTH = 200;
 
     private final Datasets datasets;
     private final OutgoingMessages messages;
@@ -135,6 +132,7 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                 .findFirst();
     }
 
+    /** The buttons of messages that releases up to 1.3 have sent. */
     @Override
     public String press(Transaction transaction, ButtonCall press) {
         String[] names = press.argument().split("/", 2);
@@ -184,48 +182,13 @@ public final class ReportCommand implements BotCommand, ButtonAction {
         return arguments.containsKey(name) ? texts.day(LocalDate.parse(arguments.get(name))) : "…";
     }
 
-    private Content.Text choice(List<Dataset> known, Texts texts) {
+    private static Content.Text choice(List<Dataset> known, Texts texts) {
         if (known.isEmpty()) {
-            return Content.Text.of(texts.get("report.none"));
+            return Content.Text.of(texts.get("day.no-dataset"));
         }
-        HtmlText text = new HtmlText(texts).say("report.which").line();
-        String typed =
-                "/report " + UntrustedText.line(datasets.title(known.get(0).dataset()), MAX_TITLE_LENGTH) + " ";
-        text.code(typed + "2012-01-01 2012-12-31")
-                .text(" ")
-                .say("report.or")
-                .text(" ")
-                .code(typed + texts.get("report.last-month"));
-        List<FormVersion> forms = known.stream()
-                .flatMap(dataset -> datasets.forms(dataset.dataset()).stream())
-                .toList();
-        forms.stream()
-                .findFirst()
-                .ifPresent(form -> text.line()
-                        .say("report.which-form")
-                        .line()
-                        .code(String.join(
-                                " ",
-                                "/report",
-                                UntrustedText.line(datasets.title(form.dataset()), MAX_TITLE_LENGTH),
-                                UntrustedText.line(form.title(), MAX_TITLE_LENGTH),
-                                texts.get("report.last-month"))));
-        List<List<Button>> buttons = Stream.concat(
-                        known.stream().flatMap(dataset -> button(dataset.title(), dataset.dataset())),
-                        forms.stream()
-                                .flatMap(form -> button(
-                                        form.title() + " · " + datasets.title(form.dataset()),
-                                        form.dataset() + "/" + form.form())))
-                .limit(MOST_BUTTONS)
-                .map(List::of)
-                .toList();
-        return new Content.Text(text.markup(), buttons, false);
-    }
-
-    /** None if the names are too long for Telegram; such a report is typed. */
-    private Stream<Button> button(String label, String names) {
-        return Stream.of(word() + ":" + names)
-                .filter(Button::fits)
-                .map(action -> new Button(UntrustedText.line(label, LONGEST_LABEL), action));
+        return new Content.Text(
+                texts.get("day.which-dataset"),
+                NextStep.choice(known, PeriodLink.Step.REPORTS, PeriodLink.LATEST),
+                false);
     }
 }

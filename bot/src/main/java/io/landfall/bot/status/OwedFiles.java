@@ -1,5 +1,10 @@
 package io.landfall.bot.status;
 
+import io.landfall.bot.chat.command.BotCommand;
+import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
+import io.landfall.bot.chat.command.PeriodLink;
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.notice.schedule.DeliveryGrid;
 import io.landfall.bot.notice.schedule.MissingFiles;
 import io.landfall.bot.state.database.Transaction;
@@ -18,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The part of {@code /status} that says who owes a file, by the same grid as the home page. */
-public final class OwedFiles {
+/** {@code /late}: who owes a file, by the same grid as the home page. {@code /status} begins with the same lines. */
+public final class OwedFiles implements BotCommand {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_LINES = 20;
 
@@ -39,7 +44,27 @@ public final class OwedFiles {
         return INTERVAL;
     }
 
-    void write(Transaction transaction, HtmlText text, Person person, Texts texts) {
+    @Override
+    public String word() {
+        return "late";
+    }
+
+    @Override
+    public Content.Text answer(Transaction transaction, CommandCall asked) {
+        HtmlText text = new HtmlText(asked.texts());
+        List<Dataset> listed = write(transaction, text, asked.person(), asked.texts());
+        if (listed.isEmpty()) {
+            return new Content.Text(text.say("day.no-deadlines").markup(), NextStep.day(asked.texts()), false);
+        }
+        return new Content.Text(
+                text.say("day.late.next").markup(),
+                NextStep.choice(listed, PeriodLink.Step.OPEN, PeriodLink.LATEST),
+                false);
+    }
+
+    /** Returns the datasets that it has written about. */
+    List<Dataset> write(Transaction transaction, HtmlText text, Person person, Texts texts) {
+        List<Dataset> listed = new ArrayList<>();
         for (DatasetContract contract : contracts(datasets.seenBy(transaction, person))) {
             List<String> lines = new ArrayList<>();
             MissingFiles.byName(transaction, contract)
@@ -65,20 +90,17 @@ public final class OwedFiles {
                     text.say("more", lines.size() - MAX_LINES).line();
                 }
                 text.line();
+                datasets.named(contract.dataset()).ifPresent(listed::add);
             }
         }
+        return listed;
     }
 
     private static List<String> owed(List<String> senders, DeliveryGrid grid, Texts texts) {
         List<String> lines = new ArrayList<>();
-        for (String sender : senders) {
-            String periods = grid.missing(sender).stream()
-                    .map(period -> grid.title(period, texts))
-                    .collect(Collectors.joining(", "));
-            if (!periods.isEmpty()) {
-                lines.add("🔴 " + sender + ": " + texts.get("overview.no-file", periods));
-            }
-        }
+        grid.overdue(texts)
+                .forEach((sender, periods) ->
+                        lines.add("🔴 " + sender + ": " + texts.get("overview.no-file", String.join(", ", periods))));
         for (LocalDate period : grid.periods()) {
             String awaited = senders.stream()
                     .filter(sender -> grid.status(sender, period) == DeliveryGrid.Status.AWAITED)

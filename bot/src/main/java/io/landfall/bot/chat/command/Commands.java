@@ -95,14 +95,21 @@ public final class Commands implements IncomingHandler {
         }
         CommandCall asked =
                 new CommandCall(key, person, said.chatId(), messageKey, words.subList(1, words.size()), texts);
-        Content.Text answer = commands.stream()
-                .filter(command -> addressed[0].equals("/" + command.word()))
-                .findFirst()
+        Content.Text answer = command(addressed[0])
                 .map(command -> answer(transaction, command, asked, said.text()))
-                .orElseGet(() -> Content.Text.of(new HtmlText(texts)
-                        .say(words.get(0).startsWith("/") ? "unknown-command" : "only-commands", words.get(0))
-                        .markup()));
+                .orElseGet(() -> new Content.Text(
+                        new HtmlText(texts)
+                                .say(words.get(0).startsWith("/") ? "unknown-command" : "only-commands", words.get(0))
+                                .markup(),
+                        NextStep.day(texts),
+                        false));
         messages.put(transaction, messageKey, said.chatId(), answer);
+    }
+
+    private Optional<BotCommand> command(String typed) {
+        return commands.stream()
+                .filter(command -> typed.equals("/" + command.word()))
+                .findFirst();
     }
 
     private Content.Text answer(Transaction transaction, BotCommand command, CommandCall asked, String text) {
@@ -187,10 +194,25 @@ public final class Commands implements IncomingHandler {
                 messages.keyOf(transaction, pressed.chatId(), pressed.messageId()),
                 parts.length == 2 ? parts[1] : "",
                 messages.texts(transaction, pressed.chatId()));
-        String toast = List.of(YES, WHICH).contains(parts[0])
-                ? confirm(transaction, press)
-                : press(transaction, parts[0], press);
+        String toast = switch (parts[0]) {
+            case YES, WHICH -> confirm(transaction, press);
+            case NextStep.RUN -> run(transaction, press);
+            default -> press(transaction, parts[0], press);
+        };
         messages.put(transaction, "toast:" + key, pressed.chatId(), new Content.Toast(pressed.callbackId(), toast));
+    }
+
+    /** The same checks apply as if the person had typed the command. */
+    private String run(Transaction transaction, ButtonCall press) {
+        String typed = "/" + press.argument();
+        List<String> words = List.of(typed.split(" ", MAX_ARGUMENTS));
+        Optional<BotCommand> command = command(words.getFirst());
+        if (command.isEmpty()) {
+            return press.texts().get("old-button");
+        }
+        CommandCall asked = press.asCommand().with(words.subList(1, words.size()));
+        messages.put(transaction, asked.messageKey(), press.chatId(), answer(transaction, command.get(), asked, typed));
+        return "";
     }
 
     private String press(Transaction transaction, String word, ButtonCall press) {
@@ -221,10 +243,8 @@ public final class Commands implements IncomingHandler {
         String word = words.get(0).toLowerCase(Locale.ROOT).split("@", 2)[0];
         CommandCall asked = new CommandCall(
                 key, press.person(), press.chatId(), press.messageKey(), words.subList(1, words.size()), press.texts());
-        commands.stream()
-                .filter(command -> word.equals("/" + command.word()))
+        command(word)
                 .filter(command -> press.person().may(command.role(), Optional.empty()))
-                .findFirst()
                 .ifPresent(command -> messages.put(
                         transaction,
                         press.messageKey(),

@@ -49,6 +49,6 @@ public final class StartCommand implements BotCommand {
                                 : subscription.datasets().isEmpty() ? "start.nothing" : "start.some")
                 .text(" ")
                 .say("start.then");
-        return Content.Text.of(text.markup());
+        return new Content.Text(text.markup(), NextStep.day(asked.texts()), false);
     }
 }

@@ -5,6 +5,7 @@ import io.landfall.bot.state.totals.KeptTotals;
 import io.landfall.bot.state.totals.SenderTotals;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.Delivery;
@@ -17,9 +18,11 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -169,6 +172,15 @@ public final class DeliveryGrid {
                 .toList();
     }
 
+    /** The periods that overlap one of the calendar, the oldest first. */
+    public List<LocalDate> periodsIn(CalendarPeriod calendar) {
+        return Stream.iterate(
+                        rules.on(calendar.first()).from(),
+                        day -> !day.isAfter(calendar.last()),
+                        day -> rules.on(day).to().plusDays(1))
+                .toList();
+    }
+
     /** The newest period that has begun, and that anyone has delivered for. */
     public Optional<LocalDate> lastDelivered() {
         return lastDelivered;
@@ -196,6 +208,17 @@ public final class DeliveryGrid {
         return owed.stream()
                 .filter(period -> status(sender, period) == Status.MISSING)
                 .toList();
+    }
+
+    /** The senders who are late, each with the titles of the periods that are overdue. */
+    public Map<String, List<String>> overdue(Texts texts) {
+        Map<String, List<String>> late = new LinkedHashMap<>();
+        for (String sender : expected) {
+            missing(sender)
+                    .forEach(period -> late.computeIfAbsent(sender, any -> new ArrayList<>())
+                            .add(title(period, texts)));
+        }
+        return late;
     }
 
     /** What a sender should send next, the oldest first: what they owe, or else the first open period from today on. */
@@ -226,7 +249,7 @@ public final class DeliveryGrid {
     }
 
     /** The senders without whose files a period is not complete, whether it is due or not. */
-    List<String> outstanding(LocalDate period) {
+    public List<String> outstanding(LocalDate period) {
         return expected.stream().filter(sender -> isOutstanding(sender, period)).toList();
     }
 

@@ -49,6 +49,11 @@ public record OverviewTable(
                 Math.max(0, grid.lastDelivered().map(grid.periods()::indexOf).orElse(0) - 2));
     }
 
+    /** The same for another currency or unit. */
+    public OverviewTable in(String otherUnit) {
+        return new OverviewTable(contract, totals, grid, remarks, column, otherUnit, from);
+    }
+
     /** The periods that are shown, the oldest first. */
     public List<LocalDate> periods() {
         return grid.periods().stream()

@@ -87,9 +87,7 @@ public final class HeldNotices implements ButtonAction {
                 "delete from held_notice where dataset = ? returning id", row -> row.getString(1), dataset));
         List<Long> chatIds = chats.subscribed(transaction, clock.instant(), dataset);
         for (HeldChange change : held) {
-            // The name of a dataset may be too long for a button.
-            String id =
-                    FileRef.idOf(dataset, change.number() + " " + change.cause().id());
+            String id = id(dataset, change);
             settled.remove(id);
             transaction.update("insert into held_notice values (?, ?, ?)", id, dataset, change.number());
             for (long chatId : chatIds) {
@@ -107,6 +105,25 @@ public final class HeldNotices implements ButtonAction {
                     .say("chat.settled");
             settled.forEach(id -> messages.edit(transaction, key(id, chatId), chatId, Content.Text.of(text.markup())));
         }
+    }
+
+    /** Shows the waiting changes of a dataset once more, in the chat of a button. Returns whether there are any. */
+    public boolean bring(Transaction transaction, String dataset, ButtonCall press) {
+        List<HeldChange> held = shown.getOrDefault(dataset, List.of());
+        for (HeldChange change : held) {
+            String id = id(dataset, change);
+            messages.put(
+                    transaction,
+                    "answer:" + press.key() + ":" + id,
+                    press.chatId(),
+                    text(id, dataset, change, press.texts()));
+        }
+        return !held.isEmpty();
+    }
+
+    /** The name of a dataset may be too long for a button. */
+    private static String id(String dataset, HeldChange change) {
+        return FileRef.idOf(dataset, change.number() + " " + change.cause().id());
     }
 
     private static String key(String id, long chatId) {

@@ -107,7 +107,7 @@ public final class PeriodPages implements WebFeature {
                             .map(sums -> PeriodFigures.of(
                                     contract,
                                     view,
-                                    sums.summed(),
+                                    sums,
                                     DeliveryGrid.of(transaction, contract, sums, clock.instant()),
                                     Pages.texts(context))));
             values.put("questions", questions(transaction, view));

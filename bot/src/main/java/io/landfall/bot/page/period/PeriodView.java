@@ -44,7 +44,8 @@ public record PeriodView(
     private static final int MAX_NEAR = 13;
 
     /** Without a chosen one, it shows the latest period with rows that has ended, or else the first. */
-    static PeriodView of(DatasetState state, TotalRules rules, Optional<CalendarPeriod> chosen, LocalDate today) {
+    public static PeriodView of(
+            DatasetState state, TotalRules rules, Optional<CalendarPeriod> chosen, LocalDate today) {
         List<Version> active = state.versions().stream()
                 .filter(version ->
                         state.counts(version) || version.decision().doubt().isPresent())
@@ -97,7 +98,8 @@ public record PeriodView(
                                 span.first().toLocalDate(), span.last().toLocalDate()));
     }
 
-    private static CalendarPeriod.Length usualLength(DatasetContract contract) {
+    /** That of the periods in which files are due. */
+    public static CalendarPeriod.Length usualLength(DatasetContract contract) {
         return Map.of(ChronoUnit.DAYS, CalendarPeriod.Length.DAY, ChronoUnit.WEEKS, CalendarPeriod.Length.WEEK)
                 .getOrDefault(
                         contract.arrival()

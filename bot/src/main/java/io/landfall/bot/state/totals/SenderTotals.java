@@ -189,6 +189,28 @@ public final class SenderTotals {
                 : own;
     }
 
+    /** Whether these totals can be given for some days. They are kept by the periods in which files are due, and can't be cut. */
+    public boolean canGive(Span days) {
+        return summed.cells().stream()
+                .flatMap(cell -> cell.days().stream())
+                .noneMatch(own -> days.overlaps(own) && !days.covers(own));
+    }
+
+    /** The total of a unit for a sender or all in some days; empty if they have no rows, or if it can't be given. */
+    public Optional<Total> within(String unit, Optional<String> sender, Span days) {
+        List<Cell> all = summed.in(unit).stream()
+                .filter(cell -> cell.days().filter(days::covers).isPresent())
+                .toList();
+        return all.stream()
+                .filter(cell -> sender.map(cell.file().sender()::equals).orElse(true))
+                .map(Cell::total)
+                .reduce(Total::plus)
+                .map(own -> sender.isPresent() && formulas.rules().hasMeansOverPeriods()
+                        ? own.overPeriodsOf(Cell.total(all))
+                        : own)
+                .filter(any -> canGive(days));
+    }
+
     private Total sum(String unit, Optional<String> sender, Optional<LocalDate> period) {
         Map<Key, Total> totals = byUnit.computeIfAbsent(
                 unit, any -> summed.in(unit).stream().collect(Collectors.toMap(this::key, Cell::total, Total::plus)));

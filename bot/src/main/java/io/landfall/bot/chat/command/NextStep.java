@@ -1,0 +1,49 @@
+package io.landfall.bot.chat.command;
+
+import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.event.EventData.Dataset;
+import io.landfall.contract.text.UntrustedText;
+import java.util.List;
+
+/** Buttons that lead from a message to the day's work. */
+public final class NextStep {
+    /** Word of the buttons that stand for a typed command. */
+    static final String RUN = "run";
+
+    private static final int MAX_DATASETS = 40;
+    private static final int MAX_LABEL_LENGTH = 40;
+
+    private NextStep() {}
+
+    /** Opens the latest totals of a dataset in a new message. */
+    public static Button totals(String dataset, Texts texts) {
+        return PeriodLink.of(PeriodLink.Step.OPEN, dataset, PeriodLink.LATEST).button(texts.get("day.totals"));
+    }
+
+    /** A row for each dataset, with its title. */
+    public static List<List<Button>> choice(List<Dataset> datasets, PeriodLink.Step step, String period) {
+        return datasets.stream()
+                .limit(MAX_DATASETS)
+                .map(each -> List.of(PeriodLink.of(step, each.dataset(), period)
+                        .button(label(each.title().isBlank() ? each.dataset() : each.title()))))
+                .toList();
+    }
+
+    /** External text, short enough for a phone. */
+    public static String label(String title) {
+        return UntrustedText.line(title, MAX_LABEL_LENGTH);
+    }
+
+    /** Does the same as typing a command, which is given without its slash. */
+    public static Button command(String typed, String label) {
+        return new Button(label, RUN + ":" + typed);
+    }
+
+    /** The four commands that everyone needs. */
+    public static List<List<Button>> day(Texts texts) {
+        return List.of(
+                List.of(command("totals", texts.get("day.totals")), command("late", texts.get("day.late"))),
+                List.of(command("report", texts.get("day.reports")), command("questions", texts.get("day.questions"))));
+    }
+}
