@@ -31,7 +31,8 @@ final class OutboxFiles extends SimpleFileVisitor<Path> {
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
         Path below = outbox.relativize(folder);
         boolean holdsRows = below.getNameCount() == 2 && below.endsWith("rows");
-        return holdsRows ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+        boolean isHidden = String.valueOf(below.getFileName()).startsWith(".");
+        return holdsRows || isHidden ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
     }
 
     @Override

@@ -32,6 +32,16 @@ class OutboxFilesTest {
     }
 
     @Test
+    void leavesOutHiddenFoldersButNotAHiddenOutbox() throws IOException {
+        for (String name : List.of(".out/days/March.pdf", ".out/days/.names/March", ".out/.trash/days/a.pdf")) {
+            write(name);
+        }
+        assertThat(OutboxFiles.reports(outbox.resolve(".out")))
+                .extracting(ReportFile::path)
+                .containsExactly("days/March.pdf");
+    }
+
+    @Test
     void listsNothingBeforeTheOutboxExists() throws IOException {
         assertThat(OutboxFiles.reports(outbox.resolve("missing"))).isEmpty();
     }
