@@ -3,6 +3,7 @@ package io.landfall.bot.page.overview;
 import io.landfall.bot.report.Standing;
 import io.landfall.bot.state.file.FileView;
 import io.landfall.bot.state.totals.KeptTotals;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param files how many it has
  */
 public record Card(
+        CardKind kind,
         Needs needs,
         Optional<KeptTotals.Known> totals,
         boolean hasRuns,
@@ -20,6 +22,9 @@ public record Card(
         int files,
         Optional<FileView> lastFile,
         Optional<Standing> lastReport) {
+
+    static final Comparator<Card> ORDER =
+            Comparator.comparing(Card::kind).thenComparing(card -> card.needs().title(), String.CASE_INSENSITIVE_ORDER);
 
     /** Whether senders may be late without being listed. */
     public boolean isUncertain() {

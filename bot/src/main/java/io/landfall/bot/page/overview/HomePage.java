@@ -22,13 +22,12 @@ import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The first page: a card for each dataset, and all open decisions. */
+/** The first page: a card for each dataset, by {@link CardKind} and title, and all open decisions. */
 public final class HomePage implements WebFeature {
     private static final int MAX_WORKING = 3;
 
@@ -98,11 +97,11 @@ public final class HomePage implements WebFeature {
                 .map(PausedDatasets.Paused::dataset)
                 .toList();
         List<Card> cards = offered.stream()
-                .sorted(Comparator.comparing(datasets::title, String.CASE_INSENSITIVE_ORDER))
                 .map(name -> card(
                         name,
                         counts.getOrDefault(name, Map.of()).getOrDefault(FileGroup.ALL, 0),
                         stopped.contains(name)))
+                .sorted(Card.ORDER)
                 .toList();
         Stream<Needs> withoutContract = counts.entrySet().stream()
                 .filter(each ->
@@ -147,6 +146,7 @@ public final class HomePage implements WebFeature {
         Optional<KeptTotals.Known> totals = contract.flatMap(
                 known -> overviews.totals(known, any -> Optional.empty(), count > 0 && !Datasets.hasRuns(known)));
         return database.inTurn(transaction -> new Card(
+                contract.filter(any -> count > 0).map(CardKind::of).orElse(CardKind.NOTHING),
                 needs.of(
                         transaction,
                         dataset,
