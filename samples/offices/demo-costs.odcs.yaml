@@ -34,16 +34,17 @@ customProperties:
     value: xlsx
   - property: landfall.csv
     value: {skipLines: 3}
-  - property: landfall.senders
+  - property: landfall.senders  # without until, each month since the samples' March would be missing
     value:
-      - {name: North, column: office, equalTo: North}
-      - {name: South, column: office, equalTo: South}
-      - {name: East, column: office, equalTo: East}
-      - {name: West, column: office, equalTo: West}
+      - {name: North, column: office, equalTo: North, until: 2026-03}
+      - {name: South, column: office, equalTo: South, until: 2026-03}
+      - {name: East, column: office, equalTo: East, until: 2026-03}
+      - {name: West, column: office, equalTo: West, until: 2026-03}
   - property: landfall.fixedForm
     value:
       by: [indicator, line_code]
       lines: ["Wages, 110", "Rent, 120", "Transport, 130", "Advertising, 140", "Supplies, 150", "Total costs, 200"]
+      headline: {line: "Total costs, 200"}
       formulas:
         - "[200] = SUM([110], [120], [130], [140], [150])"
         - "[of_plan] = ROUND([actual] / [plan] * 100, 1)"
