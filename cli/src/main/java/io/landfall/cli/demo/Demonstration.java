@@ -1,5 +1,6 @@
 package io.landfall.cli.demo;
 
+import io.cloudevents.CloudEvent;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
@@ -8,6 +9,7 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.EventReader;
+import io.landfall.deployer.kafka.KafkaClients;
 import io.landfall.deployer.status.LedgerReader;
 import io.landfall.deployer.status.StatusPage;
 import io.landfall.deployer.terminal.Refusal;
@@ -20,6 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.Producer;
 
 /** Puts the samples into the inbox of a running system, and follows them until their reports are delivered. */
 public final class Demonstration {
@@ -28,13 +33,15 @@ public final class Demonstration {
     private final LandfallSystem system;
     private final Terminal terminal;
     private final OfficeSamples offices;
-    private volatile List<FileProgress> files = List.of();
+    private final FlightSample flight;
+    private final List<FileProgress> files = new CopyOnWriteArrayList<>();
 
     public Demonstration(LandfallSystem system, Terminal terminal) {
         this.system = system;
         this.terminal = terminal;
         LocalSettings settings = system.settings();
         this.offices = new OfficeSamples(settings.home().samples(), settings.path(Setting.INBOX));
+        this.flight = new FlightSample(settings.home().samples(), settings.path(Setting.INBOX));
     }
 
     /** Puts the samples into the inbox, those that are not there. */
@@ -42,10 +49,28 @@ public final class Demonstration {
         List<? extends FileOutcome> before = new LedgerReader(system.webHdfs()).newestEntries();
         DemoFiles samples = new DemoFiles(
                 system.settings().home().samples(), system.settings().path(Setting.INBOX));
-        files = samples.put(contracts, before).stream()
-                .map(sample -> new FileProgress(sample, system.settings().deliversReports()))
-                .toList();
-        offices.begin(new WebHdfsFiles(system.webHdfs()), before);
+        WebHdfsFiles hdfs = new WebHdfsFiles(system.webHdfs());
+        track(samples.put(contracts, before));
+        offices.begin(hdfs, before);
+        track(flight.begin(hdfs, before));
+        Optional<StageEvent> upload = flight.upload();
+        if (upload.isPresent()) {
+            publish(upload.get());
+        }
+    }
+
+    private void track(List<DemoFile> samples) {
+        samples.forEach(
+                sample -> files.add(new FileProgress(sample, system.settings().deliversReports())));
+    }
+
+    private void publish(StageEvent command) throws IOException, InterruptedException {
+        try (Producer<String, CloudEvent> producer =
+                KafkaClients.producer(system.settings().bootstrapServers())) {
+            KafkaClients.publish(producer, command);
+        } catch (ExecutionException e) {
+            throw new IOException("the broker does not take the demo's form: " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -63,13 +88,19 @@ public final class Demonstration {
     /** Prints what to try on the page at an address that ends without a slash. */
     public void suggest(String page) {
         terminal.say(terminal.strong("Open " + page + "/"));
-        if (offices.has(OfficeSamples.SALES) && offices.has(OfficeSamples.COSTS)) {
+        boolean hasOffices = offices.has(OfficeSamples.SALES) && offices.has(OfficeSamples.COSTS);
+        if (hasOffices) {
             terminal.say("  1. See the sales of four offices, and click a total to get its rows:");
             terminal.say("     " + page + "/datasets/" + OfficeSamples.SALES);
             terminal.say("  2. South has sent a corrected copy of March. Decide which one counts:");
             terminal.say("     " + page + "/questions");
             terminal.say("  3. Open the offices' cost forms, consolidated into one:");
             terminal.say("     " + page + "/datasets/" + OfficeSamples.COSTS + "/reports");
+        }
+        if (flight.exists()) {
+            terminal.say("  %d. Open the protocol of a test flight, filled into its own Word form:"
+                    .formatted(hasOffices ? 4 : 1));
+            terminal.say("     " + page + "/datasets/" + FlightSample.FLIGHTS + "/reports");
         }
     }
 
@@ -78,11 +109,12 @@ public final class Demonstration {
         view.show(files);
         long deadline = System.nanoTime() + patience.toNanos();
         try (EventReader events = new EventReader(system.settings().bootstrapServers(), List.of(EventType.values()))) {
-            while (!(offices.isOver() && files.stream().allMatch(FileProgress::isOver))
+            while (!(offices.isOver() && flight.isOver() && files.stream().allMatch(FileProgress::isOver))
                     && System.nanoTime() < deadline) {
                 boolean news = false;
                 for (StageEvent event : events.next(GLANCE)) {
                     offices.take(event.data());
+                    track(flight.take(event.data()));
                     for (FileProgress file : files) {
                         news |= file.take(event.data());
                     }
@@ -148,6 +180,7 @@ public final class Demonstration {
             }
         }
         offices.problems().forEach(problem -> problems.add(Terminal.plain(problem)));
+        flight.problem().ifPresent(problem -> problems.add(Terminal.plain(problem)));
         if (!problems.isEmpty()) {
             problems.add("the system runs on; ./landfall status shows how it is, ./landfall down ends it");
             throw Refusal.broken(String.join("\n", problems));

@@ -1,25 +1,15 @@
 package io.landfall.cli.demo;
 
-import io.landfall.contract.dataset.ContractReader;
-import io.landfall.contract.dataset.ContractReader.Document;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileOutcome;
-import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractFiles;
-import io.landfall.contract.store.ContractSet;
-import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -52,21 +42,7 @@ final class OfficeSamples {
     /** Adds the datasets and sends their files. Leaves out one that was deleted, or whose id another dataset has. */
     void begin(ContractFiles hdfs, List<? extends FileOutcome> ledger) throws IOException {
         ledger.forEach(entry -> sent.add(path(entry.file())));
-        ContractStore store = new ContractStore(hdfs);
-        Map<String, String> inForce =
-                store.current().map(ContractSet::contracts).orElse(Map.of());
-        List<Document> missing = new ArrayList<>();
-        for (Document document : ContractReader.documents(samples)) {
-            DatasetContract contract = ContractReader.read(document.name(), document.content());
-            String dataset = contract.dataset();
-            if (inForce.containsKey(dataset)) {
-                hdfs.read(Layout.contract(dataset, contract.sha256())).ifPresent(applied -> datasets.add(dataset));
-            } else if (!store.deleted().containsKey(dataset) && NewProperties.areAllowed(hdfs)) {
-                missing.add(document);
-                datasets.add(dataset);
-            }
-        }
-        new ApplyContracts(hdfs, Clock.systemUTC()).apply(missing, "the demo");
+        DemoDatasets.add(samples, hdfs).forEach(contract -> datasets.add(contract.dataset()));
         for (String dataset : datasets) {
             try (Stream<Path> files = Files.walk(samples.resolve(dataset))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {

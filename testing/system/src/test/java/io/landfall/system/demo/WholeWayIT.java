@@ -108,7 +108,7 @@ class WholeWayIT {
                 .isEqualTo(new RowCounts(8759, 8759, 0, 0));
         assertThat(entry("vehicle-recording", "run-0417.csv").rows()).isEqualTo(new RowCounts(3000, 2990, 10, 0));
         for (LedgerEntry entry : ledger()) {
-            if (!entry.file().dataset().startsWith("demo-")) { // the offices have no report for each file
+            if (!entry.file().dataset().startsWith("demo-")) { // DemoTrial has their reports
                 assertThatDocumentsAreAsPublished(entry.file());
             }
         }
