@@ -60,7 +60,7 @@ check_closing() {
   local periods=datasets/climate-daily/periods
   page "$periods/2020-03/close" -X POST >/dev/null || fail "the page does not close March"
   await 60 "March is not closed" page_has "$periods?period=2020-03" 2020-03/reopen
-  await 400 "the closed month has no report" page_has "$periods?period=2020-03" 'Report of the closed period, revision 1'
+  await 400 "the closed month has no report" page_has "$periods?period=2020-03" 'Report of the closed period, version 1'
   say "March was closed on the page, and has its report"
 }
 

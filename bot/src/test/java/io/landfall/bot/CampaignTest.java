@@ -398,7 +398,7 @@ class CampaignTest {
         save("summary", Occasion.SUMMARY);
         assertThat(get("/datasets/rig/reports"))
                 .containsPattern("id=\"own-place\"[^>]*>\\s*<option value=\"standard\"");
-        assertThat(text("/datasets/rig/forms")).contains("This is the form for several runs");
+        assertThat(text("/datasets/rig/forms")).contains("This is the template for several runs");
         assertThat(get("/datasets/rig/forms/summary/pages"))
                 .contains("name=\"from\"")
                 .doesNotContain("name=\"versions\"");

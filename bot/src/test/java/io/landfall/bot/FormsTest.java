@@ -114,7 +114,7 @@ class FormsTest {
                 .contains("'31' is not possible for «Day of the month»");
         assertThat(offices.ask("POST", FORM, "addresses=chief").body()).contains("'chief' is no e-mail address");
         assertThat(offices.ask("POST", FORM + "/upload?file=a.pdf", "%PDF").body())
-                .contains("a.pdf is no part of a form");
+                .contains("a.pdf is no part of a report template");
         assertThat(offices.ask("POST", FORM + "/upload?file=a.zip", "none").statusCode())
                 .isEqualTo(409);
         assertThat(offices.lone.worker.asked).hasAtLeastOneElementOfType(UnzipFormRequest.class);

@@ -41,7 +41,7 @@ class ReportFieldsTest {
             browser.await("form", "<i>Brakes");
             browser.await("textarea").sendKeys("Годен \"</textarea>\"\nto fly");
             assertThat(PageFit.problems(browser, "report-fields")).isEmpty();
-            browser.await("button", "Make revision 2").click();
+            browser.await("button", "Make version 2").click();
 
             StageEvent command = bot.awaitCommand();
             assertThat(command.data())

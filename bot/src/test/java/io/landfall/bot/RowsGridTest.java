@@ -300,7 +300,7 @@ class RowsGridTest {
             browser.await("a[href$='show=rejected']").click();
             assertThat(browser.await("[data-number='1']:has([href$='/6?column=amount'])")
                             .getText())
-                    .contains("значение другого типа");
+                    .contains("значение не подходит столбцу");
             browser.await("#selection-totals .names");
             assertThat(PageFit.problems(browser, "rows-rejected")).isEmpty();
         }

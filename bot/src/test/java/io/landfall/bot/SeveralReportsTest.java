@@ -126,7 +126,7 @@ class SeveralReportsTest {
         assertThat(addresses).containsExactly("chief@example.org");
         assertThat(offices.ask("GET", Offices.PAGE + "/reports", "").body())
                 .contains("<bdi>Memo</bdi>", "<option value=\"memo\">The memo</option>")
-                .doesNotContain("Revision 2");
+                .doesNotContain("Version 2");
     }
 
     @Test

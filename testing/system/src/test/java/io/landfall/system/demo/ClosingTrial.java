@@ -65,8 +65,8 @@ final class ClosingTrial {
         browser.screenshot("closing-6-waiting");
 
         acceptIt();
-        assertThat(report("закрытый период, редакция 2"))
-                .contains(REVISED, "(период закрыт)", "После редакции 1", "32 строки добавлены", "+52 808");
+        assertThat(report("закрытый период, версия 2"))
+                .contains(REVISED, "(период закрыт)", "После версии 1", "32 строки добавлены", "+52 808");
         assertThat(download(reading)).hasSize(70);
         browser.screenshot("closing-8-revised");
     }
@@ -112,9 +112,9 @@ final class ClosingTrial {
         browser.click("[data-post$='2025-03/close']", "");
         browser.driver().switchTo().alert().accept(); // one office is missing
         browser.await("[data-post$='2025-03/reopen']");
-        assertThat(report("закрытый период, редакция 1"))
+        assertThat(report("закрытый период, версия 1"))
                 .contains(SIGNED, "(период закрыт)", "Строки исправлены после получения")
-                .doesNotContain("После редакции");
+                .doesNotContain("После версии");
         browser.screenshot("closing-5-closed");
     }
 
