@@ -53,7 +53,8 @@ class QuestionsTest {
                             "true"));
 
             bot.take(List.of(TestEvents.landed(next(FIRST)), TestEvents.landed(next(SECOND))));
-            assertThat(bot.messenger.shown).contains("1001 edit 2: ✅ These files no longer wait. What became of them: /files.");
+            assertThat(bot.messenger.shown)
+                    .contains("1001 edit 2: ✅ These files no longer wait. What became of them: /files.");
 
             // The events of two generations are in different topics, and may overtake each other.
             FileRef late = TestEvents.file("c.csv");
