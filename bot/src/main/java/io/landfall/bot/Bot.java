@@ -235,6 +235,7 @@ final class Bot implements AutoCloseable {
         poll("period-messages", parts.periodMessages.signal(), parts.periodMessages::update);
         workers.add(send.startUploads(parts.toSend));
         workers.add(BackgroundWorker.start("send", parts.toSend, send::sendDue));
+        workers.add(BackgroundWorker.start("proposals", parts.proposals.signal(), parts.proposals::fillDue));
         workers.add(BackgroundWorker.start("fetch", parts.sentFiles.signal(), () -> parts.sentFiles.fetchNext(sent)));
     }
 

@@ -9,6 +9,7 @@ import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.chat.period.PeriodMessages;
+import io.landfall.bot.chat.proposal.ProposalCards;
 import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.control.WorkbookOrders;
@@ -21,6 +22,8 @@ import io.landfall.bot.notice.reminder.Reminders;
 import io.landfall.bot.notice.schedule.PeriodReports;
 import io.landfall.bot.notice.schedule.WatchDatasets;
 import io.landfall.bot.page.account.WebAccounts;
+import io.landfall.bot.page.contracts.ProposalTrials;
+import io.landfall.bot.page.contracts.ShownContracts;
 import io.landfall.bot.page.deletion.FollowDeletions;
 import io.landfall.bot.page.period.HeldNotices;
 import io.landfall.bot.page.period.PeriodStatements;
@@ -91,6 +94,8 @@ final class BotParts {
     final WebHdfsFiles hdfs;
     final Worker worker;
     final WorkerAnswers workerAnswers;
+    final ProposalTrials trials;
+    final ProposalCards proposals;
     final WorkbookOrders workbooks;
     final Histories histories;
     final FollowDeletions deletions;
@@ -161,6 +166,8 @@ final class BotParts {
                 settings.api().maxFileBytes(),
                 clock);
 
+        this.trials = new ProposalTrials(workerAnswers, settings.inbox());
+        this.proposals = new ProposalCards(database, new ShownContracts(hdfs), trials, messages, clock);
         this.deletions = new FollowDeletions(database, datasets, hdfs, changes::touch, clock);
         this.webCommands = new WebCommands(database, events, records, clock);
         this.remarks = new DatasetRemarks(histories, hdfs);

@@ -10,11 +10,15 @@ import io.landfall.bot.chat.file.FileCommandButton;
 import io.landfall.bot.chat.file.FileReportButton;
 import io.landfall.bot.chat.file.FilesCommand;
 import io.landfall.bot.chat.file.UnusualButtons;
+import io.landfall.bot.chat.incoming.IncomingHandler;
 import io.landfall.bot.chat.people.InviteCommand;
 import io.landfall.bot.chat.people.PeopleCommand;
 import io.landfall.bot.chat.people.PersonButton;
 import io.landfall.bot.chat.period.PeriodButtons;
 import io.landfall.bot.chat.period.TotalsCommand;
+import io.landfall.bot.chat.proposal.OpenProposalButton;
+import io.landfall.bot.chat.proposal.ProposalButtons;
+import io.landfall.bot.chat.proposal.TypedTitles;
 import io.landfall.bot.chat.subscription.LanguageCommand;
 import io.landfall.bot.chat.subscription.MessagesCommand;
 import io.landfall.bot.control.AcceptButton;
@@ -51,8 +55,8 @@ final class ChatFeatures {
     }
 
     /** Passes each text, file and pressed button to its feature. */
-    Commands handler() {
-        return new Commands(
+    IncomingHandler handler() {
+        Commands typed = new Commands(
                 commands,
                 buttons(),
                 parts.sentFiles,
@@ -60,6 +64,7 @@ final class ChatFeatures {
                 parts.messages,
                 parts.records,
                 () -> parts.userName);
+        return new TypedTitles(typed, parts.proposals, parts.messages, parts.clock);
     }
 
     /** Commands with what they do, for the menu of people with a role. */
@@ -110,7 +115,9 @@ final class ChatFeatures {
                 FileCommandButton.confirm(parts.files, parts.pending),
                 new UnusualButtons(parts.files, parts.pending, parts.messages),
                 new AnswerButton(parts.files, parts.pending),
-                new AcceptButton(parts.pending),
+                new AcceptButton(parts.pending, parts.messages),
+                new OpenProposalButton(parts.files, parts.proposals, parts.clock),
+                new ProposalButtons(parts.proposals, parts.pending, parts.clock),
                 new PersonButton(parts.persons, parts.records, parts.messages)));
         buttons.addAll(withButtons(commands));
         return buttons;

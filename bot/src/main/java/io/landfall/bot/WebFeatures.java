@@ -65,7 +65,7 @@ final class WebFeatures {
 
     WebFeatures(BotParts parts) {
         this.parts = parts;
-        this.trials = new ProposalTrials(parts.workerAnswers, parts.settings.inbox());
+        this.trials = parts.trials;
         this.overview = new OverviewPages(
                 parts.database,
                 parts.datasets,

@@ -108,7 +108,8 @@ class FilesSentTogetherTest {
         press("send:1:");
         fetch("new");
 
-        assertThat(folder.resolve("inbox/climate-daily (2)/climate-daily 2.csv")).hasContent("new");
+        assertThat(folder.resolve("inbox/climate-daily (2)/climate-daily 2.csv"))
+                .hasContent("new");
     }
 
     @Test
@@ -135,7 +136,11 @@ class FilesSentTogetherTest {
 
     private void fetch(String content) throws InterruptedException {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-        while (lone.bot.parts.sentFiles.fetchNext(_ -> new ByteArrayInputStream(bytes)).isZero()) {
+        while (lone.bot
+                .parts
+                .sentFiles
+                .fetchNext(_ -> new ByteArrayInputStream(bytes))
+                .isZero()) {
             lone.show();
         }
     }

@@ -12,7 +12,6 @@ import io.landfall.bot.state.person.CommandRecords;
 import io.landfall.bot.state.person.Lookups;
 import io.landfall.bot.state.person.NeededRole;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
@@ -84,7 +83,7 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
                             ? asked.texts().get("not-permitted.dataset")
                             : asked.texts().get("not-permitted", needed.word()));
         }
-        String commandId = "telegram-" + asked.key();
+        String commandId = idOf(asked);
         if (find(transaction, commandId).isEmpty()) {
             start.accept(commandId);
             transaction.update(
@@ -95,6 +94,10 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
                     Json.text(command.about(totalsOf(request))));
         }
         return command.content(asked.texts());
+    }
+
+    static String idOf(CommandCall asked) {
+        return "telegram-" + asked.key();
     }
 
     private static Optional<PeriodLink> totalsOf(Request request) {
@@ -128,8 +131,7 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
                     transaction,
                     published.messageKey(),
                     published.chatId(),
-                    ProposalQuestion.in(changed.message())
-                            .map(question -> AcceptButton.asking(commandId, question, texts))
+                    ProposalCommands.result(transaction, commandId, changed, texts)
                             .orElseGet(() -> changed.content(texts)));
         });
     }

@@ -91,7 +91,8 @@ record BatchText(Batch batch, List<SentFile> queued, List<Dataset> offered, bool
                 .filter(dataset -> Button.fits(action(SentFiles.KEEP, number, dataset.dataset())))
                 .limit(MAX_BUTTONS)
                 .forEach(dataset -> buttons.add(List.of(new Button(
-                        UntrustedText.line(dataset.title(), MAX_LABEL_LENGTH), action("", number, dataset.dataset())))));
+                        UntrustedText.line(dataset.title(), MAX_LABEL_LENGTH),
+                        action("", number, dataset.dataset())))));
         if (offersNew) {
             buttons.add(List.of(new Button(texts.get("send.new"), action("", number, ""))));
         }
@@ -114,7 +115,8 @@ record BatchText(Batch batch, List<SentFile> queued, List<Dataset> offered, bool
         }
         Button replace = new Button(
                 texts.get(isOne ? "send.replace" : "sending.replace"), action(SentFiles.REPLACE, number, folder));
-        Button keep = new Button(texts.get(isOne ? "send.keep" : "sending.keep"), action(SentFiles.KEEP, number, folder));
+        Button keep =
+                new Button(texts.get(isOne ? "send.keep" : "sending.keep"), action(SentFiles.KEEP, number, folder));
         return new Content.Text(text.markup(), List.of(List.of(replace, keep)), false);
     }
 

@@ -32,8 +32,8 @@ final class Batches {
                 .filter(batch -> isOpen(transaction, batch))
                 .max(Comparator.comparing(Batch::lastSentAt));
         earlier.stream()
-                .filter(batch -> SentFile.ofMessage(transaction, batch.messageKey())
-                        .isEmpty())
+                .filter(batch ->
+                        SentFile.ofMessage(transaction, batch.messageKey()).isEmpty())
                 .forEach(batch -> notes.remove(transaction, batch.messageKey()));
         return open.orElseGet(() -> Batch.empty(sent.messageKey(), sent.person().id(), sent.chatId()))
                 .sentAt(clock.instant());

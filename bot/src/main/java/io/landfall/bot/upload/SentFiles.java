@@ -6,6 +6,7 @@ import io.landfall.bot.chat.command.CommandCall;
 import io.landfall.bot.chat.command.Commands;
 import io.landfall.bot.chat.command.DocumentAction;
 import io.landfall.bot.chat.incoming.Incoming;
+import io.landfall.bot.chat.incoming.SenderChats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.chat.telegram.FileSource;
@@ -16,7 +17,10 @@ import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.person.CommandRecords;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.person.Persons;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.upload.SenderInbox.SameName;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.DatasetContract;
@@ -31,13 +35,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import io.landfall.bot.state.person.Person;
-import io.landfall.bot.state.person.Persons;
-import io.landfall.bot.upload.SenderInbox.SameName;
-import io.landfall.bot.chat.incoming.SenderChats;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Puts files that people send in a chat into the inbox, after they have said of which dataset they are. Corrected rows say it

@@ -1,5 +1,6 @@
 package io.landfall.bot.chat.file;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.file.DigestFiles;
@@ -61,10 +62,14 @@ record DigestText(
         write(text, "digest.waiting", files.waiting());
         List<List<Button>> buttons = new ArrayList<>();
         for (FileState file : waiting) {
-            text.name(file.file().name())
-                    .text(": ")
-                    .sentence(file.waitsFor().orElseThrow())
-                    .line();
+            if (file.waitsForProposal()) {
+                text.say("draft.offer").line();
+            } else {
+                text.name(file.file().name())
+                        .text(": ")
+                        .sentence(file.waitsFor().orElseThrow())
+                        .line();
+            }
             buttons.addAll(FileText.buttons(file, texts));
         }
         if (files.stored() > 0) {
@@ -76,6 +81,9 @@ record DigestText(
         if (!needsPerson() && !toCheck.isEmpty()) {
             text.line().say("digest.look").line();
             toCheck.stream().map(DigestText::details).forEach(buttons::add);
+        }
+        if (files.working() == 0 && files.rowsStored() > 0) {
+            buttons.add(List.of(NextStep.totals(files.dataset(), texts)));
         }
         return new Content.Text(text.markup(), buttons, false);
     }
@@ -146,9 +154,10 @@ record DigestText(
             text.text(" · ").sentence(VerdictText.counts(verdicts()));
         }
         text.line();
+        String shown = waiting.isEmpty() ? title : FileText.title(waiting.getFirst(), title, texts);
         return files.dataset().equals(Layout.NO_DATASET)
                 ? text.line()
-                : text.dataset(title).line().line();
+                : text.dataset(shown).line().line();
     }
 
     private static List<Button> details(FileState file) {

@@ -1,7 +1,9 @@
 package io.landfall.bot.chat.file;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.proposal.OpenProposalButton;
 import io.landfall.bot.notice.receipt.OwnMessages;
 import io.landfall.bot.notice.receipt.Receipt;
 import io.landfall.bot.question.AnswerButton;
@@ -123,6 +125,8 @@ public final class FileText {
         } else if (state.corrected().isPresent()) {
             text.line();
             writeNotes(text, state.corrected().get().codedNotes(), MOST_NOTES);
+        } else if (state.waitsForProposal()) {
+            text.line().say("draft.offer").line();
         } else if (state.waitsFor().isPresent()) {
             writeSaid(text.line(), "file.waits", state.waitsFor().get());
         } else if (!state.over()) {
@@ -240,7 +244,7 @@ public final class FileText {
         run.ifPresent(found -> text.text(" · ").bold(texts.said(found.title())));
         text.line();
         run.ifPresent(found -> VerdictText.writeReasons(text, found));
-        text.dataset(state.hasNoDataset() ? texts.get("no-dataset") : about.dataset());
+        text.dataset(state.hasNoDataset() ? texts.get("no-dataset") : title(state, about.dataset(), texts));
         about.sender().ifPresent(sender -> text.text(" · ").title(sender));
         if (state.file().generation() > 1) {
             text.text(" · ").say("file.version", state.file().generation());
@@ -249,6 +253,11 @@ public final class FileText {
             text.line().say("chat.earlier-counts");
         }
         text.line();
+    }
+
+    /** Until a proposal is accepted, only the id of its dataset is known. */
+    static String title(FileState state, String known, Texts texts) {
+        return state.waitsForProposal() && known.equals(state.file().dataset()) ? texts.get("draft.unnamed") : known;
     }
 
     private static void writeStage(HtmlText text, FileState state, Texts texts) {
@@ -331,8 +340,7 @@ public final class FileText {
                     FileCommandButton.INCLUDE + ":" + state.file().key())));
         }
         if (state.waitsForProposal()) {
-            return List.of(List.of(new Button(
-                    texts.get("file.accept"), "accept:" + state.file().dataset())));
+            return List.of(List.of(OpenProposalButton.of(state.file(), texts.get("draft.open"))));
         }
         if (state.doubt().isPresent()) {
             return answerButtons(state, texts);
@@ -361,7 +369,9 @@ public final class FileText {
                     texts.get("reprocess"),
                     FileCommandButton.AGAIN + ":" + state.file().key()));
         }
-        return Stream.concat(UnusualButtons.of(state, texts).stream(), Stream.of(row, again))
+        List<Button> next =
+                state.countingRows() > 0 ? List.of(NextStep.totals(state.file().dataset(), texts)) : List.of();
+        return Stream.concat(UnusualButtons.of(state, texts).stream(), Stream.of(row, again, next))
                 .filter(some -> !some.isEmpty())
                 .toList();
     }

@@ -4,9 +4,11 @@ import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.chat.proposal.OpenProposalButton;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
@@ -19,8 +21,10 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.RowCounts;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** {@code /files}: the last files, ten a page, with buttons that turn the page in place. */
 public final class FilesCommand implements BotCommand, ButtonAction {
@@ -73,7 +77,19 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         }
         text.line();
         page.forEach(state -> write(text.line(), state, texts));
-        return new Content.Text(text.markup(), buttons(from, count, texts), false);
+        List<List<Button>> buttons = new ArrayList<>(proposals(page, texts));
+        buttons.addAll(buttons(from, count, texts));
+        return new Content.Text(text.markup(), buttons, false);
+    }
+
+    /** A button for each new dataset that files wait for. Its label has the name of one of them. */
+    private static List<List<Button>> proposals(List<FileState> page, Texts texts) {
+        Map<String, List<Button>> byDataset = new LinkedHashMap<>();
+        page.stream().filter(FileState::waitsForProposal).map(FileState::file).forEach(file -> {
+            String label = NextStep.label(texts.get("draft.unnamed") + ": " + file.name());
+            byDataset.putIfAbsent(file.dataset(), List.of(OpenProposalButton.of(file, label)));
+        });
+        return List.copyOf(byDataset.values());
     }
 
     private void write(HtmlText text, FileState state, Texts texts) {
@@ -86,7 +102,8 @@ public final class FilesCommand implements BotCommand, ButtonAction {
                 .dataset(
                         state.hasNoDataset()
                                 ? texts.get("no-dataset")
-                                : datasets.title(state.file().dataset()))
+                                : FileText.title(
+                                        state, datasets.title(state.file().dataset()), texts))
                 .text(" · ");
         if (state.is(FileStatus.COUNTS, FileStatus.AMBER)) {
             writeRows(text, state.rows().orElse(RowCounts.NONE));

@@ -26,7 +26,8 @@ public final class ProposalTrials {
         this.inbox = inbox;
     }
 
-    synchronized CompletableFuture<Message> begin(ProposedContract proposed, Optional<String> changes) {
+    /** Tries changes; without any, begins the forecast unless it is known or under way. */
+    public synchronized CompletableFuture<Message> begin(ProposedContract proposed, Optional<String> changes) {
         ProposalRequest request = new ProposalRequest(proposed, changes, inbox);
         return (changes.isPresent() ? worker.begin(request) : begun(proposed).orElseGet(() -> enqueue(request)))
                 .thenApply(Tried::message);
@@ -41,7 +42,7 @@ public final class ProposalTrials {
     }
 
     /** The proposal with its forecast, if that is ready. */
-    synchronized ProposedContract withForecast(ProposedContract proposed) {
+    public synchronized ProposedContract withForecast(ProposedContract proposed) {
         return begun(proposed)
                 .filter(result -> result.isDone() && !result.isCompletedExceptionally())
                 .flatMap(result -> proposed.survey()

@@ -207,14 +207,14 @@ class FileTextTest {
     }
 
     @Test
-    void offersToAcceptAProposedContract() {
+    void offersToShowAProposedDataset() {
         FileRef fresh = new FileRef("rivers", FileRef.idOf("rivers", "a.csv"), 1, "a.csv");
         FileState waiting = FileState.of(fresh)
                 .apply(TestEvents.waiting(fresh, 1, EventData.FileArrived.PROPOSED + "rivers' takes it"));
 
         assertThat(FileText.of(waiting, ABOUT, name -> name, Duration.ofDays(7), Texts.in("en"))
                         .buttons())
-                .containsExactly(List.of(new Button("Accept the dataset", "accept:rivers")));
+                .containsExactly(List.of(new Button("See the new dataset", "proposal:" + fresh.key())));
     }
 
     @Test
