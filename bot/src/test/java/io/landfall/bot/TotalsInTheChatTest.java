@@ -89,7 +89,7 @@ class TotalsInTheChatTest {
 
         assertThat(february.text())
                 .contains("Sales · February 2026", "Amount\n600.50", "• North: 600.50")
-                .contains("The total lacks files from: Юг, &lt;b&gt;East&lt;/b&gt; &amp; Co")
+                .contains("The total lacks the files of 2 senders")
                 .contains("🔴 Юг: no file for February 2026")
                 .contains("Jan 26 ████████████ 2.4K\nFeb 26 ░░░          601")
                 .doesNotContain(Offices.DATASET);
@@ -109,6 +109,14 @@ class TotalsInTheChatTest {
     }
 
     @Test
+    void leadsToAPeriodThatNoOneHasSentAndNoFurther() throws Exception {
+        Seen march = press(say(ADMIN, "/totals"), "March 2026 ›");
+
+        assertThat(march.text()).contains("No file has rows in this period", "North: no file for March 2026");
+        assertThat(march.labels()).noneMatch(label -> label.contains("April"));
+    }
+
+    @Test
     void givesNoTotalForDaysThatCutThroughAFile() throws Exception {
         offices.sql("update landfall.climate_daily set day = '2026-02-20' where day = '2026-02-10' and _row = 1");
         offices.store("south 2.csv", "Юг", "2026-02-10", 1, 5);
@@ -122,14 +130,14 @@ class TotalsInTheChatTest {
     @Test
     void showsTheStatementOfThePeriod() throws Exception {
         assertThat(press(say(ADMIN, "/totals"), "Statement").text())
-                .contains("February 2026", "Counted · 2 rows\nAmount: 600.5");
+                .contains("February 2026", "Counted · 2 rows\nAmount: 600.5", "north 2.csv");
     }
 
     @Test
     void closesOnlyAfterASecondPressAndThenOffersToReopen() throws Exception {
         Seen totals = say(ADMIN, "/totals");
         Seen question = press(totals, "Close February 2026");
-        assertThat(question.text()).contains("600.50", "The total lacks files from");
+        assertThat(question.text()).contains("600.50", "The total lacks the files of 2 senders");
         assertThat(given("close")).isEmpty();
 
         press(question, "Yes, close");
@@ -148,6 +156,12 @@ class TotalsInTheChatTest {
 
         assertThat(given("report"))
                 .containsExactly(Map.of("dataset", Offices.DATASET, "from", "2026-02-01", "to", "2026-02-28"));
+    }
+
+    @Test
+    void offersButtonsAfterWordsThatItDoesNotUnderstand() throws Exception {
+        assertThat(say(VIEWER, "/report wether").labels()).containsExactly("Daily climate");
+        assertThat(say(VIEWER, "/totals soon").labels()).containsExactly("Daily climate");
     }
 
     @Test

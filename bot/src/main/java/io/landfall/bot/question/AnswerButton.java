@@ -63,13 +63,14 @@ public final class AnswerButton implements ButtonAction {
     @Override
     public String press(Transaction transaction, ButtonCall press) {
         String action = press.argument().substring(press.argument().indexOf(':') + 1);
-        Optional<Request> request = files.find(transaction, press).flatMap(state -> request(state, action));
+        Optional<FileState> file = files.find(transaction, press);
+        Optional<Request> request = file.flatMap(state -> request(state, action));
         if (request.isEmpty()) {
-            return press.texts().get(files.find(transaction, press).isPresent() ? "version.outdated" : "unknown-file");
+            return press.texts().get(file.isPresent() ? "version.outdated" : "unknown-file");
         }
 
         PendingCommand command = PendingCommand.of(
-                press.texts().get("answer") + ": " + request.get().get(Argument.DATASET));
+                press.texts().get("answer") + ": " + file.orElseThrow().file().name());
         commands.press(transaction, press, request.get(), command);
         return "";
     }

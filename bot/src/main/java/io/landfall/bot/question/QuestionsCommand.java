@@ -4,6 +4,7 @@ import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.MessageRequest;
@@ -50,7 +51,7 @@ public final class QuestionsCommand implements BotCommand, ButtonAction {
             String number = (buttons.size() + 1) + ". ";
             text.line()
                     .bold(number)
-                    .name(asked.file().dataset())
+                    .name(asked.file().name())
                     .text(" ")
                     .note(asked.question().text())
                     .line();
@@ -61,7 +62,7 @@ public final class QuestionsCommand implements BotCommand, ButtonAction {
         if (open.size() > MAX_QUESTIONS) {
             text.line().say("and-others");
         }
-        return new Content.Text(text.markup(), buttons, false);
+        return new Content.Text(text.markup(), open.isEmpty() ? NextStep.day(call.texts()) : buttons, false);
     }
 
     @Override

@@ -44,10 +44,7 @@ sealed interface ReportArguments {
         HtmlText text = new HtmlText(texts);
         String dataset = words.get(0);
         if (!datasets.contains(dataset)) {
-            text.say("report.unknown", dataset);
-            return datasets.isEmpty()
-                    ? new Invalid(text.text(" ").say("report.none").markup())
-                    : usage(text.line().choices(datasets), datasets.get(0));
+            return new Invalid(text.say("report.unknown", dataset).markup());
         }
         List<String> names = names(words);
         Optional<String> files = names.size() < 2
@@ -63,7 +60,8 @@ sealed interface ReportArguments {
         }
         Optional<Period> period = PeriodWords.read(days, today);
         if (period.isEmpty() || period.get().from().isAfter(period.get().to())) {
-            return usage(text.say(period.isEmpty() ? "want.days" : "want.order"), dataset);
+            return new Invalid(
+                    text.say(period.isEmpty() ? "want.days" : "want.order").markup());
         }
         return new Report(dataset, period, files);
     }
@@ -79,25 +77,5 @@ sealed interface ReportArguments {
 
     static boolean isPattern(String name) {
         return name.matches(".*[*?{].*");
-    }
-
-    private static Invalid usage(HtmlText text, String dataset) {
-        return new Invalid(text.line()
-                .line()
-                .say("for-example")
-                .text(" ")
-                .code("/report " + dataset + " 2012-01-01 2012-12-31")
-                .text(", ")
-                .say("report.or")
-                .text(" ")
-                .code("/report " + dataset)
-                .text(" ")
-                .say("report.all")
-                .text(", ")
-                .code("/report " + dataset + " run_*.csv")
-                .text(" ")
-                .say("report.some")
-                .text(".")
-                .markup());
     }
 }

@@ -96,6 +96,7 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     public Content.Text answer(Transaction transaction, CommandCall asked) {
         List<Dataset> known = asked.arguments().stream()
                 .findFirst()
+                .filter(asked.person()::sees)
                 .flatMap(datasets::named)
                 .map(List::of)
                 .orElseGet(() -> datasets.seenBy(transaction, asked.person()));
@@ -103,7 +104,8 @@ public final class ReportCommand implements BotCommand, ButtonAction {
         ReportArguments ask = ReportArguments.of(
                 named.words(), known.stream().map(Dataset::dataset).toList(), LocalDate.now(clock), asked.texts());
         if (ask instanceof ReportArguments.Invalid misunderstood) {
-            return Content.Text.of(misunderstood.html());
+            Content.Text choice = choice(known, asked.texts());
+            return new Content.Text(misunderstood.html() + "\n" + choice.html(), choice.buttons(), false);
         }
         if (ask instanceof ReportArguments.Report wanted) {
             Dataset dataset = known.stream()

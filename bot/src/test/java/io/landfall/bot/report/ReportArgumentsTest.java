@@ -85,19 +85,16 @@ class ReportArgumentsTest {
     }
 
     @Test
-    void explainsItselfWithAnExampleThatWorks() {
-        assertThat(misunderstood("climate-daily", "2012-13-01", "2012-12-31"))
-                .contains("<code>/report climate-daily 2012-01-01 2012-12-31</code>");
+    void explainsHowToWriteDays() {
+        assertThat(misunderstood("climate-daily", "2012-13-01", "2012-12-31")).contains("year-month-day");
         assertThat(misunderstood("climate-daily", "2012-01-01", "2012-12-31", "now"))
                 .contains("don't understand");
         assertThat(misunderstood("climate-daily", "2012-12-31", "2012-01-01")).contains("swapped");
     }
 
     @Test
-    void namesTheDatasetsThatThereAre() {
-        assertThat(misunderstood("<weather>"))
-                .contains("<code>&lt;weather&gt;</code>")
-                .contains("<code>climate-daily</code>, <code>climate-hourly</code>");
+    void quotesAnUnknownDatasetAsText() {
+        assertThat(misunderstood("<weather>")).contains("<code>&lt;weather&gt;</code>");
     }
 
     private static ReportArguments ask(String... words) {

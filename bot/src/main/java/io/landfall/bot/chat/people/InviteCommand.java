@@ -2,6 +2,7 @@ package io.landfall.bot.chat.people;
 
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.command.TypedDataset;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.database.Transaction;
@@ -39,7 +40,11 @@ public final class InviteCommand implements BotCommand {
 
     @Override
     public String example() {
-        return "/invite sender climate-daily";
+        return "/invite sender"
+                + datasets.all().stream()
+                        .findFirst()
+                        .map(first -> " " + NextStep.label(datasets.title(first.dataset())))
+                        .orElse("");
     }
 
     @Override

@@ -141,15 +141,16 @@ public final class PeriodMessages {
             LOG.warn("the history of {} can't be read: {}", contract.dataset(), e.toString());
             return waiting(link, texts.said(Message.of("history.unavailable")), texts);
         }
-        ShownPeriod shown = new ShownPeriod(contract, link, view, PeriodView.usualLength(contract), texts);
+        ShownPeriod shown = new ShownPeriod(contract, link, view, today, texts);
         PeriodScreens screens = new PeriodScreens(shown, person);
-        if (link.step() == Step.STATEMENT) {
-            return screens.statement(statements.of(contract, shown.days(), rules.total()));
-        }
+
         if (link.step() == Step.REPORTS) {
             return screens.reports(datasets.forms(contract.dataset()));
         }
         PeriodScreens.Known known = database.inTransaction(transaction -> known(transaction, shown));
+        if (link.step() == Step.STATEMENT) {
+            return screens.statement(statements.of(contract, shown.days(), rules.total()), known);
+        }
         return link.step() == Step.ASK ? screens.closing(known) : screens.totals(known);
     }
 

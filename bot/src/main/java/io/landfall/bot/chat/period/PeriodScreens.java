@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /** What the message about a period can show. Its buttons turn it from one screen into another. */
 record PeriodScreens(ShownPeriod shown, Person person) {
     private static final int MAX_FILES = 5;
+    private static final int MAX_STATED_FILES = 8;
     private static final int MAX_FORMS = 20;
 
     /**
@@ -132,7 +133,8 @@ record PeriodScreens(ShownPeriod shown, Person person) {
     Content.Text closing(Known known) {
         HtmlText text = shown.heading("❓");
         writeTotal(text, known);
-        writeOpenFiles(text, known);
+        known.figures().ifPresent(figures -> figures.writeSenders(text.line()));
+        writeOpenFiles(text.line(), known);
         Optional<ClosedPeriod> closed = shown.view().closed();
         Button yes;
         if (closed.isPresent()) {
@@ -157,8 +159,15 @@ record PeriodScreens(ShownPeriod shown, Person person) {
                 .orElse("🔒 " + texts().get("periods.close", shown.title()));
     }
 
-    Content.Text statement(PeriodStatements.Stated stated) {
+    /** That of a form, or of several currencies, only counts rows. The total then stands above it. */
+    Content.Text statement(PeriodStatements.Stated stated, Known known) {
         HtmlText text = shown.heading("🧾");
+        if (stated.statement()
+                .filter(joined -> joined.statement().columns().isEmpty())
+                .isPresent()) {
+            writeTotal(text, known);
+            text.line();
+        }
         stated.statement().ifPresentOrElse(joined -> write(text, joined), () -> text.sentence(stated.problem()));
         return message(text, List.of(List.of(button(Step.TOTALS, "day.back"))));
     }
@@ -175,9 +184,7 @@ record PeriodScreens(ShownPeriod shown, Person person) {
                         .title(columns.get(column))
                         .text(": " + StatementWords.amount(line.amounts().get(column), texts()));
             }
-            line.item()
-                    .filter(any -> line.isDeducted())
-                    .ifPresent(item -> writeFiles(text, joined.partsWith(item.kind())));
+            line.item().ifPresent(item -> writeFiles(text, joined.partsWith(item.kind())));
             text.line().line();
         }
         joined.notes().forEach(note -> text.sentence(note).line());
@@ -185,10 +192,10 @@ record PeriodScreens(ShownPeriod shown, Person person) {
 
     private static void writeFiles(HtmlText text, List<JoinedStatement.Part> parts) {
         parts.stream()
-                .limit(MAX_FILES)
+                .limit(MAX_STATED_FILES)
                 .forEach(part -> text.line().name(part.file().name()));
-        if (parts.size() > MAX_FILES) {
-            text.line().say("more", parts.size() - MAX_FILES);
+        if (parts.size() > MAX_STATED_FILES) {
+            text.line().say("more", parts.size() - MAX_STATED_FILES);
         }
     }
 

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * The period that a message is about, with what all its screens share: the heading, and the buttons to other periods.
  *
  * @param view of the period; for all time, of the latest one
- * @param usual the length of the periods in which files are due
+ *
  */
-record ShownPeriod(DatasetContract contract, PeriodLink asked, PeriodView view, Length usual, Texts texts) {
+record ShownPeriod(DatasetContract contract, PeriodLink asked, PeriodView view, LocalDate today, Texts texts) {
     /** Empty for all time, which is all that rows without dates have. */
     Optional<CalendarPeriod> period() {
         return Optional.of(view.period())
@@ -84,13 +84,18 @@ record ShownPeriod(DatasetContract contract, PeriodLink asked, PeriodView view, 
                 .toList();
     }
 
+    /** Those with rows, and later ones for which senders may owe a file. */
     private Optional<CalendarPeriod> neighbour(LocalDate day) {
-        return Optional.of(CalendarPeriod.on(view.period().length(), day)).filter(view.near()::containsKey);
+        boolean mayBeOwed = !contract.senders().expected().isEmpty()
+                && day.isAfter(view.period().last())
+                && !day.isAfter(today);
+        return Optional.of(CalendarPeriod.on(view.period().length(), day))
+                .filter(period -> mayBeOwed || view.near().containsKey(period));
     }
 
     private List<Button> lengths(PeriodLink here) {
         List<Button> buttons = new ArrayList<>();
-        Stream.of(usual, Length.MONTH, Length.QUARTER, Length.YEAR)
+        Stream.of(PeriodView.usualLength(contract), Length.MONTH, Length.QUARTER, Length.YEAR)
                 .distinct()
                 .filter(length -> period().isEmpty() || length != view.period().length())
                 .forEach(length -> buttons.add(

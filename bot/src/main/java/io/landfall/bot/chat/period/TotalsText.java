@@ -41,9 +41,7 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
                             .line());
         }
         if (!missing().isEmpty()) {
-            text.text("⚠️ ")
-                    .say("day.without", String.join(", ", missing().keySet()))
-                    .line();
+            text.text("⚠️ ").say("day.without", missing().size()).line();
         }
         List<Message> remarks = table.remarks().on(Optional.empty(), shown.days());
         remarks.stream()
