@@ -146,12 +146,7 @@ final class BotParts {
         boolean hasTelegram = !settings.token().isEmpty();
         this.accounts = new WebAccounts(database, persons, settings.web(), hasTelegram, clock);
         this.rejectsButton = new RejectsButton(files, pending, workbooks, messages);
-        this.inbox = new InboxFolder(
-                settings.inbox(),
-                settings.sentinel(),
-                datasets::folder,
-                new FreeSpace(settings.disks()),
-                new Announcements(settings.inbox(), hdfs)::announce);
+        this.inbox = inbox(settings, datasets, hdfs);
         this.usedNames = new UsedNames(inbox, histories);
         this.senderInbox = new SenderInbox(database, inbox, clock);
         this.sentFiles = new SentFiles(
@@ -203,5 +198,14 @@ final class BotParts {
                 clock);
         histories.onNews(fileCache::note);
         this.waitingFiles = new WaitingFiles(database, files, inbox, fileNotifier, changes, datasets);
+    }
+
+    private static InboxFolder inbox(BotSettings settings, Datasets datasets, WebHdfsFiles hdfs) {
+        return new InboxFolder(
+                settings.inbox(),
+                settings.sentinel(),
+                datasets::folder,
+                new FreeSpace(settings.disks()),
+                new Announcements(settings.inbox(), hdfs)::announce);
     }
 }
