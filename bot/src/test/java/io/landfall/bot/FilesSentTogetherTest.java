@@ -53,6 +53,20 @@ class FilesSentTogetherTest {
     }
 
     @Test
+    void canBeAnsweredOneByOne() throws Exception {
+        send("pay.csv", "sales.csv", "stock.csv");
+        press("send:a1");
+        press("send:2:" + Offices.DATASET);
+        fetch("new");
+
+        assertThat(newMessages()).hasSize(3);
+        assertThat(inDataset("").toFile().list()).containsExactly("sales.csv");
+        press("send:1:" + Offices.DATASET);
+        fetch("new");
+        assertThat(inDataset("").toFile().list()).containsExactlyInAnyOrder("sales.csv", "pay.csv");
+    }
+
+    @Test
     void aFileAfterAPauseOrAfterTheAnswerGetsItsOwnQuestion() throws Exception {
         send("may.csv");
         lone.clock.pass(Duration.ofSeconds(30));

@@ -21,21 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HomeOrderTest {
     private static final Pattern CARD = Pattern.compile("data-key=\"card ([a-z-]+)\"");
-    private static final String CONTRACT = """
-            apiVersion: v3.1.0
-            kind: DataContract
-            id: %s
-            name: %s
-            version: 1.0.0
-            status: active
-            schema:
-              - name: rows
-                properties:
-                  - {name: time, logicalType: timestamp}
-                  - {name: line, logicalType: string}
-                  - {name: amount, logicalType: number}
-            customProperties: [%s]
-            """;
     private static final String SUMS = "{property: landfall.overview, value: {sums: [amount]}}";
     private static final String NO_SUMS = "{property: landfall.overview, value: {sums: []}}";
     private static final String SENDERS = ", {property: landfall.senders, value: [{name: North}]}";
@@ -73,7 +58,21 @@ class HomeOrderTest {
     private static void apply(Offices offices, List<Sample> samples) throws Exception {
         Map<String, String> inForce = new TreeMap<>();
         for (Sample sample : samples) {
-            String text = CONTRACT.formatted(sample.dataset(), sample.title(), sample.properties());
+            String text = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: %s
+            name: %s
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: time, logicalType: timestamp}
+                  - {name: line, logicalType: string}
+                  - {name: amount, logicalType: number}
+            customProperties: [%s]
+            """.formatted(sample.dataset(), sample.title(), sample.properties());
             String sha256 = Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
             offices.hdfs.write(Layout.contract(sample.dataset(), sha256), text);
             inForce.put(sample.dataset(), sha256);

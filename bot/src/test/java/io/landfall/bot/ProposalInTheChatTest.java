@@ -3,6 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.page.contracts.ShownContracts;
 import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Outcome;
@@ -152,6 +153,22 @@ class ProposalInTheChatTest {
         assertThat(command.verb()).isEqualTo("discard");
         assertThat(command.arguments()).isEqualTo(Map.of("dataset", "zarplata"));
         assertThat(newest().html()).contains("“Pay” is discarded").doesNotContain("zarplata");
+    }
+
+    @Test
+    void acceptsOnlyTheProposalThatItHasShown() throws Exception {
+        open();
+        ProposedContract shown =
+                new ShownContracts(lone.bot.parts.hdfs).proposal("zarplata").orElseThrow();
+        hdfs.write(Layout.draft("zarplata"), Json.text(shown).replace("name: Pay", "name: Bonus"));
+
+        press("Accept");
+        awaitCard();
+        assertThat(commands()).isEmpty();
+        assertThat(newest().html()).contains("“Bonus”");
+
+        press("Accept");
+        assertThat(answer(Outcome.DONE, Message.NONE).arguments()).containsEntry("title", "Bonus");
     }
 
     @Test

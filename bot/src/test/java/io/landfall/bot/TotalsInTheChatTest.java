@@ -128,6 +128,29 @@ class TotalsInTheChatTest {
     }
 
     @Test
+    void namesSendersWhoAreNoLongerExpectedAndRowsWithoutADate() throws Exception {
+        offices.sql("insert into excuse values (?, '', '2026-02-01')", Offices.DATASET);
+        offices.sql("update landfall.climate_daily set day = null where day = '2026-01-10' and _row = 1");
+        offices.store("north 3.csv", "North", "2026-02-11", 1, 5);
+        offices.lone.clock.pass(Duration.ofMinutes(1));
+
+        assertThat(say(ADMIN, "/totals").text())
+                .contains("605.50", "no longer expected from: Юг", "Feb 26 ░", "Rows without a date");
+    }
+
+    @Test
+    void givesNoTotalOfAPeriodIfTheDatesOfTheRowsAreNotKnown(@TempDir Path other) throws Exception {
+        offices.close();
+        offices = new Offices(other, Offices.CONTRACT + "  - {property: landfall.publish, value: {database: false}}\n");
+        offices.look();
+        new ScriptedFiles(offices).stored("three months.csv", "North", 731);
+
+        Seen february = say(ADMIN, "/totals Daily climate 2026-02");
+        assertThat(february.text()).contains("can't be given").doesNotContain("731");
+        assertThat(press(february, "All time").text()).contains("Number of rows\n731");
+    }
+
+    @Test
     void showsTheStatementOfThePeriod() throws Exception {
         assertThat(press(say(ADMIN, "/totals"), "Statement").text())
                 .contains("February 2026", "Counted · 2 rows\nAmount: 600.5", "north 2.csv");

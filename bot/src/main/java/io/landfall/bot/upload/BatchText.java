@@ -101,6 +101,8 @@ record BatchText(Batch batch, List<SentFile> queued, List<Dataset> offered, bool
         } else {
             writeNames(text.say("sending.files", files.size()), names(files));
             text.line().line().say("sending.what");
+            buttons.add(
+                    List.of(new Button(texts.get("sending.apart"), SentFiles.WORD + ":" + SentFiles.APART + number)));
         }
         return new Content.Text(text.markup(), buttons, false);
     }

@@ -50,6 +50,10 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     static final String REPLACE = "r";
 
     static final String KEEP = "k";
+
+    /** Stands before the number of a file whose message is to be split into one question for each file. */
+    static final String APART = "a";
+
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     /** Short, because later files wait: one of them may have to replace the unavailable one. */
@@ -177,6 +181,9 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     @Override
     public String press(Transaction transaction, ButtonCall press) {
         String argument = press.argument();
+        if (argument.startsWith(APART)) {
+            return askApart(transaction, press);
+        }
         SameName same = argument.startsWith(KEEP)
                 ? SameName.KEEP_BOTH
                 : argument.startsWith(REPLACE) ? SameName.REPLACE : SameName.REFUSE;
@@ -184,17 +191,38 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         String folder = parts.length == 2 ? parts[1] : "";
         boolean may =
                 folder.isEmpty() ? press.person().seesAll() : press.person().sees(folder);
-        Optional<SentFile> waiting = parts[0].matches("\\d{1,18}")
-                        && InboxFolder.problem(folder, "name").isEmpty()
-                ? transaction.first(
-                        "select * from sent_file where seq = ? and folder is null",
-                        SentFile::read,
-                        Long.valueOf(parts[0]))
-                : Optional.empty();
-        if (!may || waiting.filter(file -> file.chatId() == press.chatId()).isEmpty()) {
+        Optional<SentFile> waiting = undecided(transaction, press, parts[0]);
+        if (!may || waiting.isEmpty() || !InboxFolder.problem(folder, "name").isEmpty()) {
             return press.texts().get("send.taken");
         }
         place(transaction, batches.of(transaction, waiting.get()), folder, same);
+        return "";
+    }
+
+    private static Optional<SentFile> undecided(Transaction transaction, ButtonCall press, String number) {
+        if (!number.matches("\\d{1,18}")) {
+            return Optional.empty();
+        }
+        return transaction
+                .first("select * from sent_file where seq = ? and folder is null", SentFile::read, Long.valueOf(number))
+                .filter(file -> file.chatId() == press.chatId());
+    }
+
+    /** The named file keeps the message, and each other undecided one gets its own. */
+    private String askApart(Transaction transaction, ButtonCall press) {
+        Optional<SentFile> first =
+                undecided(transaction, press, press.argument().substring(APART.length()));
+        if (first.isEmpty()) {
+            return press.texts().get("send.taken");
+        }
+        for (SentFile file : SentFile.ofMessage(transaction, first.get().messageKey())) {
+            if (file.isUndecided() && file.number() != first.get().number()) {
+                String own = "apart:" + file.key();
+                transaction.update("update sent_file set message_key = ? where seq = ?", own, file.number());
+                show(transaction, Batch.empty(own, file.userId(), file.chatId()));
+            }
+        }
+        show(transaction, batches.of(transaction, first.get()));
         return "";
     }
 

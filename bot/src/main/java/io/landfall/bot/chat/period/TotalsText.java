@@ -3,6 +3,7 @@ package io.landfall.bot.chat.period;
 import io.landfall.bot.notice.schedule.DeliveryGrid;
 import io.landfall.bot.page.overview.OverviewTable;
 import io.landfall.bot.page.period.PeriodFigures;
+import io.landfall.bot.state.totals.SenderTotals;
 import io.landfall.bot.state.totals.Summed;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
@@ -29,10 +30,11 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
         Texts texts = shown.texts();
         Summed summed = table.totals().summed();
         if (shown.period().filter(each -> !table.totals().canGive(each.span())).isPresent()) {
-            text.say("day.cut").line();
+            text.say(table.totals().byDates() ? "day.cut" : "day.unpublished").line();
             return;
         }
-        for (String unit : units()) {
+        List<String> units = units();
+        for (String unit : units.subList(0, Math.min(MAX_UNITS, units.size()))) {
             String measure = table.in(unit).measure(texts);
             figure(unit, Optional.empty(), shown.period())
                     .ifPresent(total -> text.sentence(measure)
@@ -40,9 +42,10 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
                             .bold(texts.number(total))
                             .line());
         }
-        if (!missing().isEmpty()) {
-            text.text("⚠️ ").say("day.without", missing().size()).line();
+        if (units.size() > MAX_UNITS) {
+            text.say("more", units.size() - MAX_UNITS).line();
         }
+        writeGaps(text);
         List<Message> remarks = table.remarks().on(Optional.empty(), shown.days());
         remarks.stream()
                 .limit(MAX_REMARKS)
@@ -57,16 +60,33 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
         }
     }
 
+    private void writeGaps(HtmlText text) {
+        if (!missing().isEmpty()) {
+            text.text("⚠️ ").say("day.without", missing().size()).line();
+        }
+        List<String> excused = shown.period().map(this::excused).orElse(List.of());
+        if (!excused.isEmpty()) {
+            text.text("⚠️ ").say("day.excused", String.join(", ", excused)).line();
+        }
+        if (shown.period().isPresent() && table.hasRows(SenderTotals.UNDATED)) {
+            text.text("⚠️ ").say("day.undated").line();
+        }
+    }
+
+    private List<String> excused(CalendarPeriod period) {
+        return table.grid().periodsIn(period).stream()
+                .flatMap(due -> table.senders(due, DeliveryGrid.Status.EXCUSED).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Each currency has a total of its own. Of a form, only the headline is shown. */
     private List<String> units() {
         Summed summed = table.totals().summed();
         Stream<String> others = summed.units().parts().stream()
                 .filter(any -> summed.lines().isEmpty())
                 .map(part -> part.spellings().getFirst());
-        return Stream.concat(Stream.of(table.unit()), others)
-                .distinct()
-                .limit(MAX_UNITS)
-                .toList();
+        return Stream.concat(Stream.of(table.unit()), others).distinct().toList();
     }
 
     void writeSenders(HtmlText text) {
@@ -109,6 +129,9 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
         if (bars.size() < 2) {
             return;
         }
+        if (units().size() > 1) {
+            text.line().sentence(table.measure(shown.texts()));
+        }
         text.line().aligned(BarChart.lines(bars, shown.texts())).line();
         if (bars.stream().anyMatch(bar -> bar.isInDoubt() && bar.figure().isPresent())) {
             text.say("day.hollow").line();
@@ -119,6 +142,7 @@ record TotalsText(ShownPeriod shown, OverviewTable table) {
         DeliveryGrid grid = table.grid();
         return grid.periodsIn(period).stream()
                         .anyMatch(due -> !grid.outstanding(due).isEmpty())
+                || !excused(period).isEmpty()
                 || !table.remarks()
                         .on(Optional.empty(), new Days(period.first(), period.last()))
                         .isEmpty();

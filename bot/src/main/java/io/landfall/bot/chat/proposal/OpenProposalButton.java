@@ -57,6 +57,7 @@ public final class OpenProposalButton implements ButtonAction {
                         dataset.get(),
                         "",
                         false,
+                        "",
                         ProposalCard.Step.LOADING,
                         clock.instant()));
         return "";

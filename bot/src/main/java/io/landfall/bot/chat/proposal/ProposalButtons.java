@@ -14,14 +14,18 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The buttons of a card. They carry {@code draft:<choice>:<key of the card>}. */
 public final class ProposalButtons implements ButtonAction {
+    private static final Logger LOG = LoggerFactory.getLogger(ProposalButtons.class);
     private static final String WORD = "draft";
 
     private final ProposalCards cards;
@@ -79,11 +83,17 @@ public final class ProposalButtons implements ButtonAction {
         if (choice.get() == Choice.RENAME && press.chatId() != press.person().id()) {
             return press.texts().get("draft.rename.private");
         }
-        carryOut(
-                transaction,
-                press,
-                choice.get(),
-                found.get().at(Step.SHOWN, press.person().id(), clock.instant()));
+        ProposalCard card = found.get().at(Step.SHOWN, press.person().id(), clock.instant());
+        try {
+            if ((choice.get() == Choice.ACCEPT || choice.get() == Choice.SURE) && !cards.isCurrent(card)) {
+                cards.load(transaction, card);
+                return press.texts().get("draft.changed");
+            }
+        } catch (IOException e) {
+            LOG.warn("the proposal {} can't be read: {}", card.dataset(), e.toString());
+            return press.texts().get("draft.unavailable");
+        }
+        carryOut(transaction, press, choice.get(), card);
         return "";
     }
 

@@ -9,6 +9,7 @@ import java.time.Instant;
  * @param userId who changed it last
  * @param title as it was shown or typed; empty until the proposal is read; external text
  * @param isRenamed whether a person typed the title
+ * @param basis identifies the settings and the files that were shown; empty until then
  */
 record ProposalCard(
         String key,
@@ -17,6 +18,7 @@ record ProposalCard(
         String dataset,
         String title,
         boolean isRenamed,
+        String basis,
         Step step,
         Instant changedAt) {
 
@@ -35,10 +37,10 @@ record ProposalCard(
     }
 
     ProposalCard at(Step next, long person, Instant now) {
-        return new ProposalCard(key, person, chatId, dataset, title, isRenamed, next, now);
+        return new ProposalCard(key, person, chatId, dataset, title, isRenamed, basis, next, now);
     }
 
-    ProposalCard shownAs(String shown) {
-        return new ProposalCard(key, userId, chatId, dataset, shown, isRenamed, Step.SHOWN, changedAt);
+    ProposalCard shownAs(String shown, String shownBasis) {
+        return new ProposalCard(key, userId, chatId, dataset, shown, isRenamed, shownBasis, Step.SHOWN, changedAt);
     }
 }

@@ -9,6 +9,7 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.person.ChatNotes;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.worker.Signal;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.store.ProposedContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,6 +65,15 @@ public final class ProposalCards {
         return notes.ofPerson(transaction, userId).stream()
                 .filter(card -> card.step() == ProposalCard.Step.NAMING)
                 .toList();
+    }
+
+    /** Whether the proposal is still the one that a card shows. This alone reads HDFS during an answer; the command needs it too. */
+    boolean isCurrent(ProposalCard card) throws IOException {
+        return contracts.proposal(card.dataset()).map(ProposalCards::basis).equals(Optional.of(card.basis()));
+    }
+
+    private static String basis(ProposedContract proposed) {
+        return FileRef.idOf(proposed.dataset(), ProposalTrials.basis(proposed));
     }
 
     /** Has a card filled. */
@@ -125,7 +135,7 @@ public final class ProposalCards {
             LOG.warn("the chat shows the proposal {} without totals", card.dataset(), forecast.exceptionNow());
         }
         ProposalText text = new ProposalText(card.key(), title, trials.withForecast(proposed));
-        change(card, transaction -> keep(transaction, card.shownAs(title), text::result));
+        change(card, transaction -> keep(transaction, card.shownAs(title, basis(proposed)), text::result));
     }
 
     /** A failure stays until it is shown. After a success the trials are asked again, since more files may have arrived. */

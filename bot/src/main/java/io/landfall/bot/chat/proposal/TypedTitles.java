@@ -55,6 +55,7 @@ public final class TypedTitles implements IncomingHandler {
                         asking.get().dataset(),
                         title,
                         true,
+                        "",
                         ProposalCard.Step.LOADING,
                         clock.instant()));
     }

@@ -58,7 +58,8 @@ public final class ProposalTrials {
                 .filter(result -> !result.isCompletedExceptionally());
     }
 
-    private static String basis(ProposedContract proposed) {
+    /** Changes with the settings of a proposal, and with its files. */
+    public static String basis(ProposedContract proposed) {
         return proposed.yaml() + proposed.survey().map(Survey::stamp).orElse("");
     }
 }

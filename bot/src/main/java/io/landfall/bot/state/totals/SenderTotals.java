@@ -191,9 +191,10 @@ public final class SenderTotals {
 
     /** Whether these totals can be given for some days. They are kept by the periods in which files are due, and can't be cut. */
     public boolean canGive(Span days) {
-        return summed.cells().stream()
-                .flatMap(cell -> cell.days().stream())
-                .noneMatch(own -> days.overlaps(own) && !days.covers(own));
+        return byDates
+                && summed.cells().stream()
+                        .flatMap(cell -> cell.days().stream())
+                        .noneMatch(own -> days.overlaps(own) && !days.covers(own));
     }
 
     /** The total of a unit for a sender or all in some days; empty if they have no rows, or if it can't be given. */
