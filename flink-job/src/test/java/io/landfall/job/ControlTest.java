@@ -137,7 +137,7 @@ class ControlTest {
         assertThat(paused.outcome()).isEqualTo(Outcome.DONE);
         assertThat(paused.coded().in("ru"))
                 .isEqualTo(
-                        "набор «held» приостановлен: новые файлы не теряются, но будут учтены, только когда вы его возобновите");
+                        "набор данных приостановлен: новые файлы не теряются, но будут учтены, только когда вы его возобновите");
         assertThat(ask("pause-2", "pause", Map.of("dataset", "held")).message())
                 .startsWith("held was already paused at 20")
                 .endsWith(" by test");

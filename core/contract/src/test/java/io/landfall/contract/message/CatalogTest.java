@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class CatalogTest {
     private static final Path FOLDER = Path.of("src/main/resources/io/landfall/contract/message/en-ru");
+    /** Values that the page and the chat may leave out: their readers know no ids and no patterns. */
+    private static final Set<String> IDS = Set.of("dataset", "pattern", "patterns");
+
     private static final List<String> KEYS = new ArrayList<>();
     private static final Set<String> CODES = new TreeSet<>();
 
@@ -37,9 +40,14 @@ class CatalogTest {
         assertThat(KEYS).isNotEmpty().doesNotHaveDuplicates();
         for (String code : CODES) {
             for (Language language : Language.values()) {
+                Set<String> given = template(code, Language.ENGLISH).names();
                 assertThat(template(code, language).names())
                         .as("%s.%s", code, language.tag())
-                        .isEqualTo(template(code, Language.ENGLISH).names());
+                        .isSubsetOf(given)
+                        .filteredOn(name -> !IDS.contains(name))
+                        .hasSize((int) given.stream()
+                                .filter(name -> !IDS.contains(name))
+                                .count());
             }
         }
     }
