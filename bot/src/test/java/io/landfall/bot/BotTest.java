@@ -81,7 +81,7 @@ class BotTest {
 
             assertThat(bot.messenger.shown.subList(shown, bot.messenger.shown.size()))
                     .anyMatch(message -> message.contains("Climate summary 2012"))
-                    .anyMatch(message -> message.contains("/reprocess climate-daily weather.csv"));
+                    .anyMatch(message -> message.contains("Process again: weather.csv"));
             assertThat(TestDatabase.number(
                             bot.database,
                             "select count(*) from outgoing_event where body like '%" + file.fileId() + "%reprocess%'"))

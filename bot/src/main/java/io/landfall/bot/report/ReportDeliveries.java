@@ -115,6 +115,11 @@ public final class ReportDeliveries implements DeliveryReaction {
                 : new Content.Report(report.reportId(), report.dataset(), documents, caption.markup());
     }
 
+    /** What the messages about reports call a dataset; external text. */
+    public String title(String dataset) {
+        return datasets.title(dataset);
+    }
+
     private static boolean isLaterRevision(EventData.ReportReady report) {
         return report.revision() > 1 && !PeriodCommands.isDraft(report.commandId());
     }

@@ -21,28 +21,30 @@ public final class FileCommandButton implements ButtonAction {
 
     private final String word;
     private final Verb verb;
+    private final String label;
     private final FileStates files;
     private final PendingCommands commands;
 
-    private FileCommandButton(String word, Verb verb, FileStates files, PendingCommands commands) {
+    private FileCommandButton(String word, Verb verb, String label, FileStates files, PendingCommands commands) {
         this.word = word;
         this.verb = verb;
+        this.label = label;
         this.files = files;
         this.commands = commands;
     }
 
     /** Has the file processed again, under the current contract. */
     public static ButtonAction again(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands);
+        return new FileCommandButton(AGAIN, Verb.REPROCESS, "reprocess", files, commands);
     }
 
     public static ButtonAction confirm(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, files, commands);
+        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, "overview.remedy.CONFIRM", files, commands);
     }
 
     /** Lets in a file that no pattern matches. */
     public static ButtonAction include(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands);
+        return new FileCommandButton(INCLUDE, Verb.INCLUDE, "file.include", files, commands);
     }
 
     @Override
@@ -63,7 +65,7 @@ public final class FileCommandButton implements ButtonAction {
         }
         FileRef file = state.get().file();
 
-        PendingCommand command = PendingCommand.of("/" + verb.word() + " " + file.dataset() + " " + file.name());
+        PendingCommand command = PendingCommand.of(press.texts().get(label) + ": " + file.name());
         commands.press(transaction, press, FileAddress.request(verb, file), command);
         return "";
     }

@@ -121,7 +121,7 @@ public final class ReportNotifier implements EventReaction {
             for (long chatId : chats.subscribed(transaction, happened, failure.dataset())) {
                 String key = "no-report:" + failure.reportId() + ":" + chatId;
                 HtmlText text = new HtmlText(messages.texts(transaction, chatId))
-                        .say("report.failed", failure.dataset())
+                        .say("report.failed", deliveries.title(failure.dataset()))
                         .text(" ")
                         .sentence(failure.coded());
                 messages.put(transaction, key, chatId, Content.Text.of(text.markup()));

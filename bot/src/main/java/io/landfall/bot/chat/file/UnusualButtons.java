@@ -70,7 +70,7 @@ public final class UnusualButtons implements ButtonAction {
 
     private Content.Text reply(Transaction transaction, ButtonCall press, FileRef file) {
         Texts texts = press.texts();
-        String words = "/" + Verb.WITHDRAW.word() + " " + file.dataset() + " " + file.name();
+        String words = texts.get("withdraw") + ": " + file.name();
         if (press.argument().endsWith(SURE)) {
             return commands.publish(
                     transaction,
