@@ -54,6 +54,9 @@ public final class SentFiles implements DocumentAction, ButtonAction {
     /** Stands before the number of a file whose message is to be split into one question for each file. */
     static final String APART = "a";
 
+    /** The question waits this long for the next file, so that it stands below the last one. */
+    private static final Duration NEXT_FILE = Duration.ofMillis(1500);
+
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     /** Short, because later files wait: one of them may have to replace the unavailable one. */
@@ -136,6 +139,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         evidentDataset(transaction, sent.person(), document.name())
                 .ifPresent(dataset -> choose(transaction, sent.key(), dataset, document.name()));
         show(transaction, batch);
+        messages.delay(transaction, batch.messageKey(), NEXT_FILE);
     }
 
     private Optional<String> problem(Incoming.Document document, Texts texts) {
@@ -163,6 +167,12 @@ public final class SentFiles implements DocumentAction, ButtonAction {
                 .toList();
     }
 
+    /** Samples without files are offered only while there is nothing else. */
+    private List<Dataset> inUse(Transaction transaction, Person person) {
+        List<Dataset> used = datasets.seenBy(transaction, person);
+        return used.isEmpty() ? offered(person) : used;
+    }
+
     /** Keeps a batch, and brings its message up to date. */
     private void show(Transaction transaction, Batch batch) {
         batches.keep(transaction, batch);
@@ -171,7 +181,7 @@ public final class SentFiles implements DocumentAction, ButtonAction {
         BatchText text = new BatchText(
                 batch,
                 SentFile.ofMessage(transaction, batch.messageKey()),
-                person.map(this::offered).orElse(List.of()),
+                person.map(known -> inUse(transaction, known)).orElse(List.of()),
                 person.filter(Person::seesAll).isPresent(),
                 messages.texts(transaction, batch.chatId()));
         messages.put(transaction, batch.messageKey(), batch.chatId(), text.content());
