@@ -95,7 +95,11 @@ public final class ReportDeliveries implements DeliveryReaction {
                 report.undated()
                         ? texts.get("report.undated")
                         : texts.get("period", texts.day(report.from()), texts.day(report.to())));
-        if (isLaterRevision(report)) {
+        if (PeriodCommands.isOfClosedPeriod(report.commandId())) {
+            caption.line().text("🔒 ").say("periods.report.closed", report.revision());
+        } else if (PeriodCommands.isDraft(report.commandId())) {
+            caption.line().say("day.draft");
+        } else if (isLaterRevision(report)) {
             caption.line().say("report.revision", report.revision());
         }
         List<Content.Document> documents = new ArrayList<>();

@@ -79,7 +79,10 @@ record ShownPeriod(DatasetContract contract, PeriodLink asked, PeriodView view, 
             neighbour(shown.last().plusDays(1))
                     .ifPresent(after -> neighbours.add(here.in(after.id()).button(texts.said(after.inWords()) + " ›")));
         });
-        return Stream.of(neighbours, lengths(here))
+        List<Button> allTime =
+                period().map(any -> here.in(PeriodLink.ALL_TIME).button(texts.get("day.all-time"))).stream()
+                        .toList();
+        return Stream.of(neighbours, lengths(here), allTime)
                 .filter(row -> !row.isEmpty())
                 .toList();
     }
@@ -94,16 +97,12 @@ record ShownPeriod(DatasetContract contract, PeriodLink asked, PeriodView view, 
     }
 
     private List<Button> lengths(PeriodLink here) {
-        List<Button> buttons = new ArrayList<>();
-        Stream.of(PeriodView.usualLength(contract), Length.MONTH, Length.QUARTER, Length.YEAR)
+        return Stream.of(PeriodView.usualLength(contract), Length.MONTH, Length.QUARTER, Length.YEAR)
                 .distinct()
                 .filter(length -> period().isEmpty() || length != view.period().length())
-                .forEach(length -> buttons.add(
-                        here.in(CalendarPeriod.on(length, view.period().first()).id())
-                                .button(texts.get("day." + length.name().toLowerCase(Locale.ROOT)))));
-        if (period().isPresent()) {
-            buttons.add(here.in(PeriodLink.ALL_TIME).button(texts.get("day.all-time")));
-        }
-        return buttons;
+                .map(length -> here.in(
+                                CalendarPeriod.on(length, view.period().first()).id())
+                        .button(texts.get("day." + length.name().toLowerCase(Locale.ROOT))))
+                .toList();
     }
 }
