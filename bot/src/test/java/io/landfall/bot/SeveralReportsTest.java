@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.text.Texts;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.ContractEditor;
@@ -124,6 +125,10 @@ class SeveralReportsTest {
         List<String> addresses = offices.lone.database.inTransaction(
                 transaction -> transaction.query("select address from outgoing_mail", row -> row.getString(1)));
         assertThat(addresses).containsExactly("chief@example.org");
+        assertThat(offices.lone.bot.parts.deliveries.content(draft, Texts.in("en")))
+                .asString()
+                .contains("Draft: the period is open")
+                .doesNotContain("Version 2");
         assertThat(offices.ask("GET", Offices.PAGE + "/reports", "").body())
                 .contains("<bdi>Memo</bdi>", "<option value=\"memo\">The memo</option>")
                 .doesNotContain("Version 2");
