@@ -57,10 +57,10 @@ record PeriodScreens(ShownPeriod shown, Person person) {
 
     private void writeTotal(HtmlText text, Known known) {
         known.lag().ifPresent(lag -> text.text("⏳ ").sentence(lag).line());
-        if (shown.period().isPresent() && shown.view().files().isEmpty()) {
+        if (shown.hasRuns()) {
+            text.say("day.runs").line();
+        } else if (shown.period().isPresent() && shown.view().files().isEmpty()) {
             text.say("periods.empty").line();
-        } else if (shown.hasRuns() && shown.period().isPresent()) {
-            text.say("day.runs", shown.view().files().size()).line();
         }
         known.figures().ifPresent(figures -> figures.writeTotal(text));
         Optional<ClosedPeriod> closed =
