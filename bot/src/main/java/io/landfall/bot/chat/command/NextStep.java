@@ -3,11 +3,15 @@ package io.landfall.bot.chat.command;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Dataset;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.UntrustedText;
 import java.util.List;
 
 /** Buttons that lead from a message to the day's work. */
 public final class NextStep {
+    /** Word of the buttons that show a proposal. */
+    public static final String PROPOSAL = "proposal";
+
     /** Word of the buttons that stand for a typed command. */
     static final String RUN = "run";
 
@@ -19,6 +23,11 @@ public final class NextStep {
     /** Opens the latest totals of a dataset in a new message. */
     public static Button totals(String dataset, Texts texts) {
         return PeriodLink.of(PeriodLink.Step.OPEN, dataset, PeriodLink.LATEST).button(texts.get("day.totals"));
+    }
+
+    /** Shows the proposal that a file waits for in a new message. */
+    public static Button proposal(FileRef file, String label) {
+        return new Button(label, PROPOSAL + ":" + file.key());
     }
 
     /** A row for each dataset, with its title. */

@@ -3,7 +3,6 @@ package io.landfall.bot.chat.file;
 import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
-import io.landfall.bot.chat.proposal.OpenProposalButton;
 import io.landfall.bot.notice.receipt.OwnMessages;
 import io.landfall.bot.notice.receipt.Receipt;
 import io.landfall.bot.question.AnswerButton;
@@ -340,7 +339,7 @@ public final class FileText {
                     FileCommandButton.INCLUDE + ":" + state.file().key())));
         }
         if (state.waitsForProposal()) {
-            return List.of(List.of(OpenProposalButton.of(state.file(), texts.get("draft.open"))));
+            return List.of(List.of(NextStep.proposal(state.file(), texts.get("draft.open"))));
         }
         if (state.doubt().isPresent()) {
             return answerButtons(state, texts);

@@ -8,7 +8,6 @@ import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
-import io.landfall.bot.chat.proposal.OpenProposalButton;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
@@ -87,7 +86,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         Map<String, List<Button>> byDataset = new LinkedHashMap<>();
         page.stream().filter(FileState::waitsForProposal).map(FileState::file).forEach(file -> {
             String label = NextStep.label(texts.get("draft.unnamed") + ": " + file.name());
-            byDataset.putIfAbsent(file.dataset(), List.of(OpenProposalButton.of(file, label)));
+            byDataset.putIfAbsent(file.dataset(), List.of(NextStep.proposal(file, label)));
         });
         return List.copyOf(byDataset.values());
     }

@@ -2,19 +2,17 @@ package io.landfall.bot.chat.proposal;
 
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
-import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.layout.FileRef;
 import java.time.Clock;
 import java.util.Optional;
 
 /** The button under a file that waits for its dataset to be accepted: shows the proposal in a new message. */
 public final class OpenProposalButton implements ButtonAction {
-    private static final String WORD = "proposal";
 
     private final FileStates files;
     private final ProposalCards cards;
@@ -26,13 +24,9 @@ public final class OpenProposalButton implements ButtonAction {
         this.clock = clock;
     }
 
-    public static Button of(FileRef file, String label) {
-        return new Button(label, WORD + ":" + file.key());
-    }
-
     @Override
     public String word() {
-        return WORD;
+        return NextStep.PROPOSAL;
     }
 
     @Override
