@@ -271,7 +271,7 @@ class WholeWayIT {
                 "the proposal",
                 () -> cluster.status().proposed().stream()
                         .anyMatch(proposed -> proposed.dataset().equals("rivers") && proposed.passing() == 2));
-        await("its message", () -> chatMessages("a.csv").toString().contains("accept rivers"));
+        await("its message", () -> chatMessages("a.csv").toString().contains("totals of the new dataset"));
         assertThat(cluster.command("contracts", "rivers").out()).contains("format: \"dd.MM.yyyy\"");
 
         Said accepted = cluster.command("accept", "rivers");
