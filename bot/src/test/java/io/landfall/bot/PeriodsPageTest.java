@@ -139,7 +139,7 @@ class PeriodsPageTest {
 
         HttpResponse<String> answer = offices.ask("POST", Offices.PAGE + "/edit", "changes=%5B%5D");
 
-        assertThat(answer.body()).contains("It waits as change 7");
+        assertThat(answer.body()).contains("The change waits").doesNotContain("change 7");
         assertThat(answer.headers().firstValue("Landfall-Held")).isPresent();
     }
 

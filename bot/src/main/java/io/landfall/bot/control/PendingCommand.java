@@ -7,7 +7,6 @@ import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Optional;
@@ -62,25 +61,7 @@ public record PendingCommand(
     public PendingCommand answered(Outcome newOutcome, Message newMessage) {
         return outcome.isPresent()
                 ? this
-                : new PendingCommand(
-                        subject, reportPeriod, ready, Optional.of(newOutcome), named(newMessage), table, totals);
-    }
-
-    /** The job gets only the id of a file. The name of one that it does not know follows the dataset in what was typed. */
-    private Message named(Message result) {
-        List<String> words = List.of(subject.split(" ", -1));
-        if (result.code().equals("reprocess.unknown-file")) {
-            for (int end = 3; end <= words.size(); end++) {
-                String name = String.join(" ", words.subList(2, end));
-                if (FileRef.idsOf(words.get(1), name)
-                        .contains(String.valueOf(result.values().get("fileId")))) {
-                    return Message.of("campaign.unknown-name")
-                            .with("dataset", words.get(1))
-                            .with("name", name);
-                }
-            }
-        }
-        return result;
+                : new PendingCommand(subject, reportPeriod, ready, Optional.of(newOutcome), newMessage, table, totals);
     }
 
     /** The message that answers the command. Once that has ended, it has a button for the next step. */

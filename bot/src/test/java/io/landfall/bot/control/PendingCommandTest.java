@@ -19,6 +19,6 @@ class PendingCommandTest {
                 .answered(EventData.Outcome.REFUSED, unknown)
                 .html(Texts.in("en"));
 
-        assertThat(html).containsPattern("has no file .*run &lt;7&gt;").doesNotContain(id);
+        assertThat(html).contains("run &lt;7&gt;", "has no file of that name").doesNotContain(id);
     }
 }

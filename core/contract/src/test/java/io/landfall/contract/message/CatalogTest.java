@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class CatalogTest {
     private static final Path FOLDER = Path.of("src/main/resources/io/landfall/contract/message/en-ru");
     /** Values that the page and the chat may leave out: their readers know no ids and no patterns. */
-    private static final Set<String> IDS = Set.of("dataset", "pattern", "patterns");
+    private static final Set<String> IDS = Set.of("dataset", "fileId", "change", "pattern", "patterns");
 
     private static final List<String> KEYS = new ArrayList<>();
     private static final Set<String> CODES = new TreeSet<>();
