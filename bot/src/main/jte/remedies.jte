@@ -11,13 +11,13 @@
     @for(Remedy remedy : Remedy.of(file))
       @if(!onItsPage || !remedy.isOnFilePage())
         @if(remedy.way() == Remedy.Way.LINK)
-          <a class="button" href="${correctsAllFiles && remedy == Remedy.CORRECT_ROWS ? "/rejects/" + file.file().dataset() : remedy.address(file)}">${remedy.label(texts)}</a>
+          <a class="button" href="${correctsAllFiles && remedy == Remedy.CORRECT_ROWS ? "/rejects/" + file.file().dataset() : remedy.address(file)}">${remedy.label(file, texts)}</a>
         @elseif(remedy.way() == Remedy.Way.UPLOAD)
-          <label class="button">${remedy.label(texts)}<input type="file" data-put="${remedy.address(file)}" data-sent="${texts.get("upload.sent")}"></label>
+          <label class="button">${remedy.label(file, texts)}<input type="file" data-put="${remedy.address(file)}" data-sent="${texts.get("upload.sent")}"></label>
         @elseif(remedy == Remedy.WITHDRAW)
-          <button class="danger" data-post="${remedy.address(file)}" data-ask="${texts.get("withdraw.why")}">${remedy.label(texts)}</button>
+          <button class="danger" data-post="${remedy.address(file)}" data-ask="${texts.get("withdraw.why")}">${remedy.label(file, texts)}</button>
         @else
-          <button data-post="${remedy.address(file)}">${remedy.label(texts)}</button>
+          <button data-post="${remedy.address(file)}">${remedy.label(file, texts)}</button>
         @endif
       @endif
     @endfor

@@ -37,7 +37,7 @@
   <ol class="history">
     @for(Change change : history)
       <li>
-        <div><small><time datetime="${texts.iso(change.at())}">${texts.iso(change.at())}</time> · ${change.by()}</small>
+        <div><small><time datetime="${texts.iso(change.at())}">${texts.iso(change.at())}</time> · <bdi>${texts.author(change.by())}</bdi></small>
           @for(var line : change.lines())<div><bdi>${texts.said(line)}</bdi></div>@endfor</div>
         @if(change.before().filter(before -> !before.equals(contract.sha256())).isPresent())
           <form class="senders" data-send="/datasets/${contract.dataset()}/revert" data-then="/datasets/${contract.dataset()}?saved=true">

@@ -76,7 +76,7 @@
   @endfor
   @for(String name : installed)
     <section class="panel saved">
-      <h2>${texts.get("forms.default")} <small>${name}</small></h2>
+      <h2>${texts.get("forms.default")} <small>${texts.name("forms.supplied", name)}</small></h2>
       <button data-post="${home}/forms/${name}/copy">${texts.get("forms.copy")}</button>
     </section>
   @endfor

@@ -74,6 +74,7 @@ final class Bot implements AutoCloseable {
         this.answerUpdates = new AnswerUpdates(
                 database,
                 parts.persons,
+                parts.names,
                 parts.datasets,
                 parts.records,
                 chat.handler(),
@@ -92,7 +93,7 @@ final class Bot implements AutoCloseable {
                 parts.fileCache,
                 parts.sendReceipts,
                 new MountNotifier(new Mounts(), parts.mails, parts.chats, parts.messages),
-                new ServiceNotifier(new Services(), parts.mails, parts.chats, parts.messages),
+                new ServiceNotifier(new Services(), parts.datasets, parts.mails, parts.chats, parts.messages),
                 new DeploymentNotifier(new Deployments(), parts.chats, parts.messages),
                 new ReportNotifier(
                         parts.deliveries,
@@ -207,6 +208,7 @@ final class Bot implements AutoCloseable {
         poll("reminders", new Signal(), parts.reminders::sendDue);
         poll("file-figures", new Signal(), () -> parts.figures.showDue(parts.fileNotifier));
         poll("held-changes", new Signal(), parts.heldNotices::look);
+        poll("question-totals", new Signal(), parts.questions::followTotals);
         poll("audits", new Signal(), parts.audits::look);
         poll("owed-files", new Signal(), parts.owed::prepare);
         poll("digests", new Signal(), parts.digests::showChanged);

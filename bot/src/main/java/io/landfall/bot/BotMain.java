@@ -18,9 +18,7 @@ import io.landfall.bot.state.database.DatabaseCopy;
 import io.landfall.bot.state.database.DatabaseException;
 import io.landfall.bot.state.event.ConsumeEvents;
 import io.landfall.bot.state.event.KafkaEventSink;
-import io.landfall.bot.text.Texts;
 import io.landfall.bot.worker.Backoff;
-import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
@@ -30,7 +28,6 @@ import io.landfall.drafting.worker.WorkerPool;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -145,9 +142,9 @@ public final class BotMain {
             ConsumeEvents events,
             ShutdownSignal shutdown)
             throws InterruptedException, TokenRefusedException {
+        ChatMenus menus = new ChatMenus(bot, api::showMenu);
         Optional<String> userName = ask(settings, shutdown, api::userName);
-        if (userName.isEmpty()
-                || ask(settings, shutdown, () -> showMenus(settings, api, bot)).isEmpty()) {
+        if (userName.isEmpty() || ask(settings, shutdown, menus::showAll).isEmpty()) {
             return;
         }
         String name = userName.get();
@@ -159,6 +156,7 @@ public final class BotMain {
         try (PollUpdates polling =
                 new PollUpdates(settings.token(), settings.api(), metrics.counting(bot.storeUpdates()))) {
             bot.talk(metrics.counting(api), api, name);
+            bot.work("menus", menus::followRoles);
             bot.work("poll", polling::poll);
             awaitShutdown(shutdown, () -> polling.isConnected() && events.isAssigned());
         }
@@ -172,20 +170,6 @@ public final class BotMain {
                 ready = true;
             }
         }
-    }
-
-    /** Everyone sees the day's commands; admins also see those for people, in their own chats. */
-    private static boolean showMenus(BotSettings settings, TelegramApi api, Bot bot) throws UnreachableException {
-        List<Long> admins = bot.parts.database.inTransaction(bot.parts.persons::admins);
-        for (String language : Texts.LANGUAGES) {
-            Texts texts = Texts.in(language);
-            Optional<String> audience = Optional.of(language).filter(other -> !other.equals(settings.language()));
-            api.showMenu(bot.menu(Role.SENDER, texts), audience, Optional.empty());
-            for (long admin : admins) {
-                api.showMenu(bot.menu(Role.ADMIN, texts), audience, Optional.of(admin));
-            }
-        }
-        return true;
     }
 
     @FunctionalInterface

@@ -42,6 +42,7 @@ import io.landfall.bot.state.event.LastSeen;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.file.cache.FileCache;
 import io.landfall.bot.state.person.CommandRecords;
+import io.landfall.bot.state.person.PersonNames;
 import io.landfall.bot.state.person.Persons;
 import io.landfall.bot.state.totals.DatasetRemarks;
 import io.landfall.bot.state.totals.KeptFileTotals;
@@ -80,6 +81,7 @@ final class BotParts {
     final Datasets datasets;
     final LastSeen lastSeen = new LastSeen();
     final Persons persons;
+    final PersonNames names;
     final CommandRecords records;
     final PendingCommands pending;
     final OpenQuestions questions;
@@ -127,7 +129,9 @@ final class BotParts {
         this.worker = worker;
         this.workerAnswers = new WorkerAnswers(worker, clock);
         this.workbooks = new WorkbookOrders(database, worker, clock);
-        this.messages = new OutgoingMessages(settings.language(), clock, toSend);
+        this.persons = new Persons(settings.allowed(), clock);
+        this.names = new PersonNames(database, persons);
+        this.messages = new OutgoingMessages(settings.language(), names::of, clock, toSend);
         this.chats = new Chats(settings.chats(), clock);
         this.datasets = new Datasets(database);
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
@@ -136,11 +140,9 @@ final class BotParts {
         MailFailures failures = new MailFailures(chats, messages);
         OutboxDocuments documents = new OutboxDocuments(settings.outbox());
         this.mails = new Mails(database, settings.mail(), documents, hdfs, failures, clock);
-        this.persons = new Persons(settings.allowed(), clock);
         this.records = new CommandRecords(clock);
         this.pending = new PendingCommands(messages, events, records, clock);
         this.digests = new Digests(database, datasets, chats, messages, clock);
-        this.questions = new OpenQuestions(datasets, chats, messages);
         this.reports = new Reports(datasets, histories);
 
         boolean hasTelegram = !settings.token().isEmpty();
@@ -167,6 +169,7 @@ final class BotParts {
         this.webCommands = new WebCommands(database, events, records, clock);
         this.remarks = new DatasetRemarks(histories, hdfs);
         this.totals = new KeptTotals(database, settings.rows(), remarks, changes::touch, clock);
+        this.questions = new OpenQuestions(database, datasets, totals, chats, messages, clock);
         this.statements = new PeriodStatements(histories, totals, hdfs);
         this.periodMessages =
                 new PeriodMessages(database, datasets, persons, remarks, totals, statements, messages, clock);

@@ -95,7 +95,14 @@ final class ChatFeatures {
         List<BotCommand> others = new ArrayList<>();
         others.add(new StartCommand(parts.datasets, parts.chats));
         others.add(new BotStatusCommand(
-                parts.owed, parts.files, new Mounts(), new Services(), parts.paused, parts.lastSeen, parts.clock));
+                parts.owed,
+                parts.datasets,
+                parts.files,
+                new Mounts(),
+                new Services(),
+                parts.paused,
+                parts.lastSeen,
+                parts.clock));
         others.addAll(VerbCommand.all(parts.datasets, parts.pending));
         others.add(new BotDeploymentsCommand(new Deployments()));
         return others;

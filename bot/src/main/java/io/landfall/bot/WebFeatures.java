@@ -80,6 +80,7 @@ final class WebFeatures {
                 parts.changes,
                 parts.webCommands,
                 Pages.language(),
+                Pages.naming(parts.names::of),
                 new ManualPages(),
                 this::addHome,
                 new QuestionPages(parts.database, parts.files, parts.questions, parts.datasets, parts.webCommands),

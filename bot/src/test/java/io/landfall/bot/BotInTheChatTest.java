@@ -384,7 +384,7 @@ class BotInTheChatTest {
     @Test
     void handsCommandsToTheJobAndBringsItsAnswers() throws Exception {
         chat.sendAsUser(ChatServer.YOU, "/reprocess climate-daily my <file>.csv");
-        Message waiting = await(message -> text(message).equals("⏳ /reprocess climate-daily my <file>.csv"));
+        Message waiting = await(message -> text(message).equals("⏳ /reprocess Daily climate my <file>.csv"));
         Eventually.holds(() -> bot.published.size() == 1);
         StageEvent command = bot.published.get(0);
         assertThat(command.data())
@@ -393,7 +393,7 @@ class BotInTheChatTest {
                         Map.of("dataset", "climate-daily", "fileId", FileRef.idOf("climate-daily", "my <file>.csv")),
                         "telegram:1001"));
         bot.take(result(command.id(), "reprocess", EventData.Outcome.REFUSED, "the ledger knows no <such> file"));
-        Message answered = await(message -> text(message).startsWith("❌ /reprocess climate-daily"));
+        Message answered = await(message -> text(message).startsWith("❌ /reprocess Daily climate"));
         assertThat(answered.messageId()).isEqualTo(waiting.messageId());
         assertThat(text(answered)).endsWith("the ledger knows no <such> file");
     }
@@ -402,13 +402,13 @@ class BotInTheChatTest {
     void showsPausedDatasetsOfAllSources() throws Exception {
         bot.take(result("cli-1", "pause", EventData.Outcome.DONE, "it is paused"));
         chat.sendAsUser(ChatServer.YOU, "/status");
-        await(message -> text(message).contains("⏸ climate-daily is paused for "));
+        await(message -> text(message).contains("⏸ Daily climate is paused for "));
         bot.take(result("cli-2", "resume", EventData.Outcome.DONE, "it goes on"));
         chat.sendAsUser(ChatServer.YOU, "/status");
         await(message -> text(message).contains("Last seen") && !text(message).contains("⏸"));
 
         chat.sendAsUser(ChatServer.YOU, "/pause climate-dialy");
-        await(message -> text(message).contains("There is no dataset climate-dialy. Did you mean climate-daily?"));
+        await(message -> text(message).contains("There is no dataset climate-dialy. Did you mean Daily climate?"));
         chat.sendAsUser(ChatServer.YOU, "/fail climate-daily a.csv");
         await(message -> text(message).startsWith("I need a dataset, a file, and a reason"));
         assertThat(bot.published).isEmpty();

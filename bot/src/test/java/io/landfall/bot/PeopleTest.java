@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -173,12 +176,29 @@ class PeopleTest {
         says(7, "/start " + code);
         assertThat(says(ADMIN, "/rollback")).contains("Do it now?");
         int question = Integer.parseInt(last().replaceAll("(?s)^1001 send (\\d+):.*", "$1"));
-        String key = TestDatabase.text(bot.database, "select update_key from unconfirmed");
+        String key = TestDatabase.text(bot.database, "select update_key from unconfirmed where command = '/rollback'");
         presses(7, question, "yes:" + key);
         assertThat(number("select count(*) from outgoing_event")).isZero();
         presses(ADMIN, question, "yes:" + key);
         presses(ADMIN, question, "yes:" + key);
         assertThat(number("select count(*) from outgoing_event")).isEqualTo(1);
+    }
+
+    @Test
+    void theMenuFollowsTheRole() throws Exception {
+        Map<Optional<Long>, Boolean> canInvite = new HashMap<>();
+        ChatMenus menus =
+                new ChatMenus(bot.bot, (commands, _, chat) -> canInvite.put(chat, commands.containsKey("invite")));
+        menus.showAll();
+        says(7, "/start " + invitation("admin"));
+
+        menus.followRoles();
+        assertThat(canInvite)
+                .isEqualTo(Map.of(Optional.empty(), false, Optional.of(ADMIN), true, Optional.of(7L), true));
+
+        presses(ADMIN, 1, "person:7:viewer");
+        menus.followRoles();
+        assertThat(canInvite).containsEntry(Optional.of(7L), false);
     }
 
     /** Forged buttons, invitations that were used, commands of people who see other datasets. */
@@ -187,7 +207,7 @@ class PeopleTest {
         String used = invitation("viewer climate-hourly");
         says(7, "/start " + used);
         says(ADMIN, "/rollback");
-        String key = TestDatabase.text(bot.database, "select update_key from unconfirmed");
+        String key = TestDatabase.text(bot.database, "select update_key from unconfirmed where command = '/rollback'");
         long before = number("select count(*) from command_record");
         List<String> texts = List.of(
                 "/start " + used,

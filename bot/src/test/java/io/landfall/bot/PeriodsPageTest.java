@@ -101,6 +101,19 @@ class PeriodsPageTest {
     }
 
     @Test
+    void namesAnAdminOfTheSettingsWhoHasWrittenInTheChat() throws Exception {
+        offices.lone.receive(TestUpdates.message(1, "\"text\": \"/help\""));
+        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "telegram:1001", 1, 0, Optional.empty()));
+        assertThat(words("?period=2026-02")).contains("is closed, by A ").doesNotContain("telegram:");
+
+        end();
+        start();
+        assertThat(offices.lone.bot.parts.names.of("web:1001"))
+                .as("after a restart")
+                .isEqualTo("A");
+    }
+
+    @Test
     void closingAndEachAcceptanceAskForOneRevision() throws Exception {
         close(1, 0);
         report();

@@ -123,7 +123,7 @@ class QuietChatTest {
         press(choice);
         press(choice);
         assertThat(say("/withdraw Учёт x.csv wrong")).contains("Which dataset");
-        assertThat(press(button("which:"))).contains("/withdraw a x.csv wrong", "Do it now?");
+        assertThat(press(button("which:"))).contains("/withdraw Учёт продаж x.csv wrong", "Do it now?");
         assertThat(commands()).hasSize(3);
         press(button("yes:"));
 

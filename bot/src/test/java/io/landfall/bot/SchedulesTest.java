@@ -88,7 +88,7 @@ class SchedulesTest {
         assertThat(lone.messenger.shown)
                 .last()
                 .asString()
-                .contains("Files of climate-daily for 2026-03-01 🟡 are missing", "expected by 2026-03-02 09:00 UTC");
+                .contains("Files of “Daily climate” for 2026-03-01 🟡 are missing", "expected by 2026-03-02 09:00 UTC");
 
         store("north_2026-03-01.csv", 1);
         look();

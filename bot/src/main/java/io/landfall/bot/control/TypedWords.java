@@ -1,5 +1,6 @@
 package io.landfall.bot.control;
 
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -16,31 +17,18 @@ record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
     /** Asks for all files that were sealed under another contract than now. */
     private static final String OLDER = "older";
 
-    private static final Map<Argument<?>, String> EXAMPLES = Map.of(
-            Argument.FILE_ID,
-            "weather.csv",
-            Argument.NAME,
-            "weather.xlsx",
-            Argument.REASON,
-            "the sensor was off",
-            Argument.PARALLELISM,
-            "2");
-
     TypedWords(Verb verb) {
         this(verb, FileRef::idOf);
     }
 
     /** The command as one would type it. */
-    String example(String dataset) {
+    String example(String dataset, Texts texts) {
         StringBuilder example = new StringBuilder("/" + verb.word());
         for (Argument<?> argument : verb.required()) {
             example.append(' ')
-                    .append(
-                            argument.equals(Argument.DATASET)
-                                    ? dataset
-                                    : EXAMPLES.getOrDefault(argument, argument.key()));
+                    .append(argument.equals(Argument.DATASET) ? dataset : texts.get("example." + argument.key()));
         }
-        return example + (choosesFiles() ? " 2012-01-01 2012-12-31" : "");
+        return example + (choosesFiles() ? " 2026-04-01 2026-04-30" : "");
     }
 
     /** Key of the text that says what the words lack. */

@@ -2,6 +2,8 @@ package io.landfall.bot.control;
 
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
+import io.landfall.bot.chat.command.TypedDataset;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
@@ -12,11 +14,14 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.event.EventData.Dataset;
+import io.landfall.contract.text.UntrustedText;
 import java.util.List;
 import java.util.Optional;
 
 /** A verb that people type in the chat: hands it to the job or the deployer. */
 public final class VerbCommand implements BotCommand {
+    private static final int MAX_TITLE_LENGTH = 120;
+
     private final Verb verb;
     private final TypedWords typed;
     private final Datasets datasets;
@@ -60,45 +65,58 @@ public final class VerbCommand implements BotCommand {
         return typed.read(asked.arguments()).isPresent();
     }
 
+    /** A proposal has no title that could be typed, so {@code /accept} leads to its button. */
     @Override
-    public String example() {
-        return typed.example(names().stream().findFirst().orElse("dataset"));
-    }
-
-    private List<String> names() {
-        return datasets.all().stream().map(Dataset::dataset).toList();
+    public String example(Transaction transaction, CommandCall asked) {
+        if (verb == Verb.ACCEPT) {
+            return "/" + word();
+        }
+        String title = datasets.seenBy(transaction, asked.person()).stream()
+                .findFirst()
+                .map(first -> UntrustedText.line(datasets.title(first.dataset()), MAX_TITLE_LENGTH))
+                .orElseGet(() -> asked.texts().get("example.dataset"));
+        return typed.example(title, asked.texts());
     }
 
     @Override
     public Content.Text answer(Transaction transaction, CommandCall asked) {
         List<String> words = asked.arguments();
-        HtmlText text = new HtmlText(asked.texts());
-        if (takesDataset() && !words.isEmpty() && !names().contains(words.get(0))) {
-            return unknown(
-                    text,
-                    words.get(0),
-                    names().stream().filter(asked.person()::sees).toList());
+        if (takesDataset()
+                && !words.isEmpty()
+                && datasets.named(words.getFirst()).isEmpty()) {
+            return usage(transaction, asked, unknown(asked));
         }
-        PendingCommand command = PendingCommand.of(("/" + verb.word() + " " + String.join(" ", words)).strip());
+        PendingCommand command = PendingCommand.of(TypedDataset.shown(this, words, datasets));
         return new TypedWords(verb, (dataset, name) -> FileIds.of(transaction, dataset, name))
                 .read(words)
                 .map(request -> commands.publish(transaction, asked, request, command))
-                .orElseGet(() -> usage(text.say(typed.wanted())));
+                .orElseGet(() -> verb == Verb.ACCEPT
+                        ? NextStep.toFiles(asked.texts().get("want.accept"), asked.texts())
+                        : usage(transaction, asked, new HtmlText(asked.texts()).say(typed.wanted())));
     }
 
-    private Content.Text unknown(HtmlText text, String dataset, List<String> known) {
-        text.say("no-such-dataset", dataset);
+    private HtmlText unknown(CommandCall asked) {
+        String dataset = asked.arguments().getFirst();
+        List<String> known = datasets.all().stream()
+                .map(Dataset::dataset)
+                .filter(asked.person()::sees)
+                .toList();
+        HtmlText text = new HtmlText(asked.texts()).say("no-such-dataset", dataset);
         Optional<String> nearest = NearestName.of(dataset, known);
         if (nearest.isPresent()) {
-            text.text(" ").say("did-you-mean", nearest.get());
+            text.text(" ").say("did-you-mean", datasets.title(nearest.get()));
         } else if (!known.isEmpty()) {
             text.line().choices(known.stream().map(datasets::title).toList());
         }
-        return usage(text);
+        return text;
     }
 
-    private Content.Text usage(HtmlText text) {
-        return Content.Text.of(
-                text.line().line().say("for-example").text(" ").code(example()).markup());
+    private Content.Text usage(Transaction transaction, CommandCall asked, HtmlText text) {
+        return Content.Text.of(text.line()
+                .line()
+                .say("for-example")
+                .text(" ")
+                .code(example(transaction, asked))
+                .markup());
     }
 }

@@ -3,14 +3,19 @@ package io.landfall.bot.question;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.file.ShownQuestion;
 import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.totals.KeptTotals;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +31,28 @@ public final class OpenQuestions {
     /** The message of the backlog counts the further ones. */
     private static final int MAX_MESSAGES_OF_BACKLOG = 3;
 
+    /** Begins the codes of the messages that name a closed period. It spares reading the states of all other files that wait. */
+    private static final String CLOSED_PERIOD = "\"closing.";
+
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    private final Database database;
     private final Datasets datasets;
+    private final KeptTotals totals;
     private final Chats chats;
     private final OutgoingMessages messages;
+    private final Clock clock;
 
-    public OpenQuestions(Datasets datasets, Chats chats, OutgoingMessages messages) {
+    public OpenQuestions(
+            Database database,
+            Datasets datasets,
+            KeptTotals totals,
+            Chats chats,
+            OutgoingMessages messages,
+            Clock clock) {
+        this.database = database;
+        this.totals = totals;
+        this.clock = clock;
         this.datasets = datasets;
         this.chats = chats;
         this.messages = messages;
@@ -70,6 +92,25 @@ public final class OpenQuestions {
         state.openQuestion()
                 .flatMap(any -> round(transaction, "file_key", state.file().key()))
                 .ifPresent(round -> show(transaction, round, dataset, happened, !isOneOfMany(transaction, state)));
+    }
+
+    /**
+     * Keeps the totals in the questions about closed periods up to date: they are calculated in the background, and change when another
+     * file is accepted. Returns when to do it again.
+     */
+    public Duration followTotals() {
+        database.change(transaction -> {
+            List<FileState> asking = transaction.query(
+                    "select body from asking_file join landed_file using (file_key) where file_key = asked_with and body like ?",
+                    FileStates::read,
+                    "%" + CLOSED_PERIOD + "%");
+            for (FileState state : asking) {
+                round(transaction, "file_key", state.file().key())
+                        .ifPresent(
+                                round -> show(transaction, round, state.file().dataset(), clock.instant(), false));
+            }
+        });
+        return INTERVAL;
     }
 
     private static boolean isOneOfMany(Transaction transaction, FileState state) {
@@ -116,7 +157,10 @@ public final class OpenQuestions {
     }
 
     public Content.Text text(ShownQuestion asked, Texts texts) {
-        return QuestionText.of(asked, datasets.title(asked.file().dataset()), texts);
+        String dataset = asked.file().dataset();
+        Optional<QuestionTotals> known =
+                datasets.contract(dataset).map(contract -> new QuestionTotals(TotalRules.of(contract), totals));
+        return new QuestionText(asked, known, texts).content(datasets.title(dataset));
     }
 
     /** The question of a file with all files that share it, if the file waits. */

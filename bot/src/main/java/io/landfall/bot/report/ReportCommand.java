@@ -86,13 +86,6 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     }
 
     @Override
-    public String example() {
-        String dataset =
-                datasets.all().stream().findFirst().map(Dataset::dataset).orElse("dataset");
-        return "/report " + dataset + " 2012-01-01 2012-12-31";
-    }
-
-    @Override
     public Content.Text answer(Transaction transaction, CommandCall asked) {
         List<Dataset> known = asked.arguments().stream()
                 .findFirst()

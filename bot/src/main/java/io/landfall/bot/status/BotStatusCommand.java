@@ -2,6 +2,7 @@ package io.landfall.bot.status;
 
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.control.PausedDatasets;
 import io.landfall.bot.notice.mount.MountText;
@@ -9,12 +10,14 @@ import io.landfall.bot.notice.mount.Mounts;
 import io.landfall.bot.notice.service.ServiceText;
 import io.landfall.bot.notice.service.Services;
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.event.LastSeen;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +28,10 @@ import java.util.Optional;
 
 /** {@code /status}: who owes a file, the mount, services in trouble, the files on their way, today's totals, and when each part was last seen. */
 public final class BotStatusCommand implements BotCommand {
+    private static final int MAX_TITLE_LENGTH = 120;
+
     private final OwedFiles owed;
+    private final Datasets datasets;
     private final FileStates files;
     private final Mounts mounts;
     private final Services services;
@@ -35,6 +41,7 @@ public final class BotStatusCommand implements BotCommand {
 
     public BotStatusCommand(
             OwedFiles owed,
+            Datasets datasets,
             FileStates files,
             Mounts mounts,
             Services services,
@@ -42,6 +49,7 @@ public final class BotStatusCommand implements BotCommand {
             LastSeen lastSeen,
             Clock clock) {
         this.owed = owed;
+        this.datasets = datasets;
         this.files = files;
         this.mounts = mounts;
         this.services = services;
@@ -67,12 +75,15 @@ public final class BotStatusCommand implements BotCommand {
             if (!asked.person().sees(dataset.dataset())) {
                 continue;
             }
-            text.text("⏸ ").say("status.paused", dataset.dataset(), age(dataset.since(), texts));
-            text.text(" ").code("/resume " + dataset.dataset()).line();
+            String title = datasets.title(dataset.dataset());
+            text.text("⏸ ").say("status.paused", title, age(dataset.since(), texts));
+            text.text(" ")
+                    .code("/resume " + UntrustedText.line(title, MAX_TITLE_LENGTH))
+                    .line();
         }
         writeTotals(text, files.finishedSince(transaction, clock.instant().truncatedTo(ChronoUnit.DAYS)));
         writeParts(text, lastSeen.all(transaction), texts);
-        return Content.Text.of(text.markup());
+        return new Content.Text(text.markup(), NextStep.day(texts), false);
     }
 
     private void writeInbox(HtmlText text, Optional<Mounts.Mount> known, Texts texts) {

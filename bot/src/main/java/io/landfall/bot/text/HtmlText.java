@@ -61,6 +61,11 @@ public final class HtmlText {
         return tagged("b", text);
     }
 
+    /** Bold text that quotes external input. */
+    public HtmlText boldTitle(String foreign) {
+        return tagged("b", harmless(foreign, MOST_OF_A_NOTE));
+    }
+
     /** Text of our own to be copied: a command, an id, a path. */
     public HtmlText code(String text) {
         return tagged("code", text);

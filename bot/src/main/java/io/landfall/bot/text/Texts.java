@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
+import java.util.function.UnaryOperator;
 
 /**
  * What people read on pages, in chats and in mails, in one language. A key {@code area.name} that the bundle
@@ -32,8 +33,10 @@ public final class Texts {
 
     private final Locale locale;
     private final ResourceBundle bundle;
+    private final UnaryOperator<String> names;
 
-    private Texts(String language) {
+    private Texts(String language, UnaryOperator<String> names) {
+        this.names = names;
         this.locale = Locale.forLanguageTag(language);
         this.bundle = bundle("texts", locale);
     }
@@ -48,7 +51,17 @@ public final class Texts {
     /** The texts in a language, by its tag, such as {@code ru} or {@code en-GB}. */
     public static Texts in(String tag) {
         String language = tag.split("[-_]", 2)[0].toLowerCase(Locale.ROOT);
-        return new Texts(LANGUAGES.contains(language) ? language : LANGUAGES.get(0));
+        return new Texts(LANGUAGES.contains(language) ? language : LANGUAGES.get(0), author -> author);
+    }
+
+    /** The same texts, with a way to get the name of an author such as {@code telegram:4711}. */
+    public Texts naming(UnaryOperator<String> authors) {
+        return new Texts(language(), authors);
+    }
+
+    /** What people call the author of a command; external text. */
+    public String author(String author) {
+        return names.apply(author);
     }
 
     public String language() {
@@ -72,7 +85,8 @@ public final class Texts {
 
     /** A message of another part of Landfall, in the words of the page. */
     public String said(Message message) {
-        return message.in(language().equals("en") ? "en-page" : language());
+        return Wording.changed(message, part -> Wording.named(Wording.folded(part), names))
+                .in(language().equals("en") ? "en-page" : language());
     }
 
     /** A number with separators. */

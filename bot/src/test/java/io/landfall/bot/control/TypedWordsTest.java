@@ -2,6 +2,7 @@ package io.landfall.bot.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
@@ -50,14 +51,15 @@ class TypedWordsTest {
     void asksAgainWhenWordsAreMissingOrTooMany(Verb verb, String words) {
         assertThat(arguments(verb, words)).containsKey("misunderstood");
         assertThat(new TypedWords(verb).wanted()).startsWith("want.");
-        assertThat(new TypedWords(verb).example("climate")).startsWith("/" + verb.word() + " climate");
+        assertThat(new TypedWords(verb).example("climate", Texts.in("en"))).startsWith("/" + verb.word() + " climate");
     }
 
     @Test
     void theExampleOfEachVerbIsUnderstood() {
         for (Verb verb : Verb.all(Verb.Trait.CHAT)) {
             TypedWords typed = new TypedWords(verb);
-            List<String> words = List.of(typed.example("climate").split(" ", -1));
+            List<String> words =
+                    List.of(typed.example("climate", Texts.in("en")).split(" ", -1));
             assertThat(typed.read(words.subList(1, words.size())))
                     .as(verb.word())
                     .isPresent();

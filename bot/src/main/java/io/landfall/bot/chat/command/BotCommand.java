@@ -15,8 +15,8 @@ public interface BotCommand extends Permitted {
         return Verb.of(word()).map(verb -> texts.said(verb.purpose())).orElseGet(() -> texts.get("command." + word()));
     }
 
-    /** How it is typed, with arguments. */
-    default String example() {
+    /** How it is typed, with arguments that the person knows. */
+    default String example(Transaction transaction, CommandCall asked) {
         return "/" + word();
     }
 

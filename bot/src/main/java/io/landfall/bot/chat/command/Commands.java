@@ -158,19 +158,19 @@ public final class Commands implements IncomingHandler {
         return new Content.Text(asked.texts().get("chat.which"), choices, false);
     }
 
-    /** Keeps a command until a button is pressed; returns its text. */
-    private static String keep(Transaction transaction, String key, BotCommand command, CommandCall asked) {
+    /** Keeps a command until a button is pressed. */
+    private static void keep(Transaction transaction, String key, BotCommand command, CommandCall asked) {
         String text = ("/" + command.word() + " " + String.join(" ", asked.arguments())).strip();
         transaction.update(
                 "insert into unconfirmed values (?, ?, ?)", key, asked.person().id(), text);
-        return text;
     }
 
-    private static Content.Text carryOut(Transaction transaction, BotCommand command, CommandCall asked) {
+    private Content.Text carryOut(Transaction transaction, BotCommand command, CommandCall asked) {
         if (!command.asksFirst(asked)) {
             return command.answer(transaction, asked);
         }
-        String text = keep(transaction, asked.key(), command, asked);
+        keep(transaction, asked.key(), command, asked);
+        String text = TypedDataset.shown(command, asked.arguments(), datasets);
         return new Content.Text(
                 new HtmlText(asked.texts())
                         .say("sure", text, command.purpose(asked.texts()))

@@ -27,7 +27,7 @@ public final class HelpCommand implements BotCommand {
 
     @Override
     public Content.Text answer(Transaction transaction, CommandCall asked) {
-        return asked.arguments().isEmpty() ? daily(asked) : others(asked);
+        return asked.arguments().isEmpty() ? daily(asked) : others(transaction, asked);
     }
 
     private Content.Text daily(CommandCall asked) {
@@ -42,18 +42,15 @@ public final class HelpCommand implements BotCommand {
         return new Content.Text(text.markup(), buttons, false);
     }
 
-    private Content.Text others(CommandCall asked) {
+    private Content.Text others(Transaction transaction, CommandCall asked) {
         Texts texts = asked.texts();
         HtmlText text =
                 new HtmlText(texts).bold(texts.get("day.other-commands")).line();
         for (BotCommand command : permitted(others, asked)) {
             write(text.line(), command, texts);
-            if (!command.example().equals("/" + command.word())) {
-                text.text("     ")
-                        .say("for-example")
-                        .text(" ")
-                        .code(command.example())
-                        .line();
+            String example = command.example(transaction, asked);
+            if (!example.equals("/" + command.word())) {
+                text.text("     ").say("for-example").text(" ").code(example).line();
             }
         }
         return new Content.Text(text.markup(), NextStep.day(texts), false);

@@ -1,6 +1,7 @@
 package io.landfall.bot.chat.command;
 
 import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.layout.FileRef;
@@ -47,6 +48,35 @@ public final class NextStep {
     /** Does the same as typing a command, which is given without its slash. */
     public static Button command(String typed, String label) {
         return new Button(label, RUN + ":" + typed);
+    }
+
+    /** A message about a file that needs nothing more. It leads to the other files, and to the totals. */
+    public static Content.Text toFiles(String html, Texts texts) {
+        return leading(html, files(texts));
+    }
+
+    public static List<Button> files(Texts texts) {
+        return List.of(command("files", texts.get("day.files")), command("totals", texts.get("day.totals")));
+    }
+
+    /** A message about missing files. */
+    public static Content.Text toLate(String html, Texts texts) {
+        return leading(
+                html, List.of(command("late", texts.get("day.late")), command("totals", texts.get("day.totals"))));
+    }
+
+    /** A message about the system. */
+    public static Content.Text toStatus(String html, Texts texts) {
+        return leading(html, List.of(command("status", texts.get("day.status"))));
+    }
+
+    /** A message about something that only the page can do. */
+    public static Content.Text toPage(String html, Texts texts) {
+        return leading(html, List.of(command("web", texts.get("day.web"))));
+    }
+
+    private static Content.Text leading(String html, List<Button> row) {
+        return new Content.Text(html, List.of(row), false);
     }
 
     /** The four commands that everyone needs. */

@@ -1,5 +1,6 @@
 package io.landfall.bot.chat.command;
 
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.contract.event.EventData.Dataset;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -41,6 +42,15 @@ public record TypedDataset(Dataset dataset, List<String> rest, boolean isWhole) 
             }
         }
         return whole.isEmpty() ? begun : whole;
+    }
+
+    /** A command as people read it: with the title of the dataset whose name is its first argument. */
+    public static String shown(BotCommand command, List<String> arguments, Datasets datasets) {
+        List<String> words = new ArrayList<>(arguments);
+        if (command.takesDataset() && !words.isEmpty()) {
+            words.set(0, datasets.title(words.getFirst()));
+        }
+        return ("/" + command.word() + " " + String.join(" ", words)).strip();
     }
 
     /** The words with the name of the dataset in place of its title. */

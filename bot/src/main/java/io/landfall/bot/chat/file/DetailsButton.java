@@ -2,6 +2,8 @@ package io.landfall.bot.chat.file;
 
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
+import io.landfall.bot.chat.command.NextStep;
+import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.MessageRequest;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
@@ -9,6 +11,7 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
+import java.util.List;
 import java.util.Optional;
 
 /** The button under a file's message: answers with all that is known of the file. */
@@ -36,6 +39,7 @@ public final class DetailsButton implements ButtonAction {
         if (state.isEmpty()) {
             return press.texts().get("unknown-file");
         }
+        List<List<Button>> answers = FileText.answerButtons(state.get(), press.texts());
         messages.put(
                 transaction,
                 new MessageRequest(
@@ -46,7 +50,7 @@ public final class DetailsButton implements ButtonAction {
                                         state.get(),
                                         datasets.columnTitles(state.get().file().dataset()),
                                         press.texts()),
-                                FileText.answerButtons(state.get(), press.texts()),
+                                answers.isEmpty() ? List.of(NextStep.files(press.texts())) : answers,
                                 false),
                         Optional.of(press.messageKey())));
         return "";

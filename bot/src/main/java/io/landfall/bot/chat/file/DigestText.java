@@ -85,6 +85,9 @@ record DigestText(
         if (files.working() == 0 && files.rowsStored() > 0) {
             buttons.add(List.of(NextStep.totals(files.dataset(), texts)));
         }
+        if (files.working() == 0 && buttons.isEmpty()) {
+            buttons.add(NextStep.files(texts));
+        }
         return new Content.Text(text.markup(), buttons, false);
     }
 
@@ -118,8 +121,8 @@ record DigestText(
     /** The failures by their reasons, and the files to look at. */
     Content.Text problems(Texts texts) {
         if (!needsPerson()) {
-            return Content.Text.of(
-                    heading("✅", texts.get("digest.settled"), texts).markup());
+            return NextStep.toFiles(
+                    heading("✅", texts.get("digest.settled"), texts).markup(), texts);
         }
         HtmlText text = heading(failures.isEmpty() ? "⚠️" : "❌", texts.get("digest.problems"), texts);
         for (Failures group : failures) {

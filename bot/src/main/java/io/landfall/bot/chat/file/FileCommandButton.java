@@ -12,6 +12,7 @@ import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A button under a file that sends a command about it to the job. */
 public final class FileCommandButton implements ButtonAction {
@@ -21,11 +22,12 @@ public final class FileCommandButton implements ButtonAction {
 
     private final String word;
     private final Verb verb;
-    private final String label;
+    private final Function<FileState, String> label;
     private final FileStates files;
     private final PendingCommands commands;
 
-    private FileCommandButton(String word, Verb verb, String label, FileStates files, PendingCommands commands) {
+    private FileCommandButton(
+            String word, Verb verb, Function<FileState, String> label, FileStates files, PendingCommands commands) {
         this.word = word;
         this.verb = verb;
         this.label = label;
@@ -35,16 +37,16 @@ public final class FileCommandButton implements ButtonAction {
 
     /** Has the file processed again, under the current contract. */
     public static ButtonAction again(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(AGAIN, Verb.REPROCESS, "reprocess", files, commands);
+        return new FileCommandButton(AGAIN, Verb.REPROCESS, _ -> "reprocess", files, commands);
     }
 
     public static ButtonAction confirm(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, "overview.remedy.CONFIRM", files, commands);
+        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, FileState::confirmationKey, files, commands);
     }
 
     /** Lets in a file that no pattern matches. */
     public static ButtonAction include(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(INCLUDE, Verb.INCLUDE, "file.include", files, commands);
+        return new FileCommandButton(INCLUDE, Verb.INCLUDE, _ -> "file.include", files, commands);
     }
 
     @Override
@@ -65,7 +67,7 @@ public final class FileCommandButton implements ButtonAction {
         }
         FileRef file = state.get().file();
 
-        PendingCommand command = PendingCommand.of(press.texts().get(label) + ": " + file.name());
+        PendingCommand command = PendingCommand.of(press.texts().get(label.apply(state.get())) + ": " + file.name());
         commands.press(transaction, press, FileAddress.request(verb, file), command);
         return "";
     }

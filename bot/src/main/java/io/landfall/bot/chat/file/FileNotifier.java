@@ -1,5 +1,6 @@
 package io.landfall.bot.chat.file;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.MessageRequest;
@@ -299,8 +300,8 @@ public final class FileNotifier implements EventReaction {
                 messages.changeAnswers(
                         transaction,
                         key,
-                        Content.Text.of(
-                                texts.get(state.is(FileStatus.RENAMED) ? "receipt.renamed" : "file.withdrawn")));
+                        NextStep.toFiles(
+                                texts.get(state.is(FileStatus.RENAMED) ? "receipt.renamed" : "file.withdrawn"), texts));
             }
         }
     }

@@ -14,7 +14,9 @@ import io.landfall.bot.state.file.Verdict;
 import io.landfall.bot.state.file.WaitReason;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.text.Wording;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RowCounts;
@@ -60,15 +62,15 @@ public final class FileText {
                     .say("chat.returned")
                     .text(" ")
                     .sentence(state.returned().get().comment());
-            return Content.Text.of(text.markup());
+            return NextStep.toFiles(text.markup(), texts);
         }
         if (state.is(FileStatus.WITHDRAWN)) {
             state.withdrawn().ifPresent(by -> text.line().sentence(by.coded()));
-            return Content.Text.of(text.line().text(erasure(eraseAfter, texts)).markup());
+            return NextStep.toFiles(text.line().text(erasure(eraseAfter, texts)).markup(), texts);
         }
         if (state.waitEnd().isPresent()) {
-            return Content.Text.of(
-                    text.line().say(state.waitEnd().get().textKey()).markup());
+            return NextStep.toFiles(
+                    text.line().say(state.waitEnd().get().textKey()).markup(), texts);
         }
         if (state.is(FileStatus.WAITS) && !state.wentOn()) {
             return new Content.Text(text.line().say("file.asks").markup(), answerButtons(state, texts), true);
@@ -81,7 +83,7 @@ public final class FileText {
                         FileStatus.COPY_OF_WITHDRAWN,
                         FileStatus.EXPIRED)) {
             writeEnd(text.line(), state, texts);
-            return Content.Text.of(text.markup());
+            return NextStep.toFiles(text.markup(), texts);
         }
         if (state.is(FileStatus.COUNTS, FileStatus.AMBER)) {
             writeRows(text.line(), state, titles, texts);
@@ -118,9 +120,7 @@ public final class FileText {
                     .say("version.amber")
                     .line();
         } else if (state.needsConfirmation()) {
-            text.line().bold(texts.get("unusual.title")).line();
-            writeNotes(text, state.notes().stream().filter(Unusual::isReason).toList(), MOST_NOTES);
-            text.say("unusual.advice").line();
+            writeUnusual(text.line(), state, texts);
         } else if (state.corrected().isPresent()) {
             text.line();
             writeNotes(text, state.corrected().get().codedNotes(), MOST_NOTES);
@@ -139,6 +139,23 @@ public final class FileText {
                     .line();
         }
         writeRemarks(text, state);
+    }
+
+    /** The reasons are not cut as other notes are, since they have the cells and figures to check. */
+    private static void writeUnusual(HtmlText text, FileState state, Texts texts) {
+        String kind = state.doesNotAddUp() ? "unusual.wrong" : "unusual";
+        text.bold(texts.get(kind + ".title")).line();
+        List<Message> reasons =
+                Wording.folded(state.notes().stream().filter(Unusual::isReason).toList());
+        reasons.stream()
+                .limit(MOST_NOTES)
+                .forEach(reason -> text.text("   • ")
+                        .sentence(CheckList.wrongCells(reason).orElse(reason))
+                        .line());
+        if (reasons.size() > MOST_NOTES) {
+            text.text("   ").say("more", reasons.size() - MOST_NOTES).line();
+        }
+        text.say(kind + ".advice").line();
     }
 
     private static void writeRemarks(HtmlText text, FileState state) {
@@ -220,7 +237,8 @@ public final class FileText {
     }
 
     /** One line a note; the rest in one line. */
-    static void writeNotes(HtmlText text, List<Message> notes, int most) {
+    static void writeNotes(HtmlText text, List<Message> all, int most) {
+        List<Message> notes = Wording.folded(all);
         notes.stream().limit(most).forEach(note -> text.text("   • ").note(note).line());
         if (notes.size() > most) {
             text.text("   ").say("more", notes.size() - most).line();

@@ -78,7 +78,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         page.forEach(state -> write(text.line(), state, texts));
         List<List<Button>> buttons = new ArrayList<>(proposals(page, texts));
         buttons.addAll(buttons(from, count, texts));
-        return new Content.Text(text.markup(), buttons, false);
+        return new Content.Text(text.markup(), buttons.isEmpty() ? NextStep.day(texts) : buttons, false);
     }
 
     /** A button for each new dataset that files wait for. Its label has the name of one of them. */

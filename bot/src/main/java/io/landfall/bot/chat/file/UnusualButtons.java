@@ -37,12 +37,13 @@ public final class UnusualButtons implements ButtonAction {
     }
 
     static List<List<Button>> of(FileState state, Texts texts) {
+        if (!state.needsConfirmation()) {
+            return List.of();
+        }
         String key = state.file().key();
-        return state.needsConfirmation()
-                ? List.of(List.of(
-                        new Button(texts.get("unusual.confirm"), FINE + ":" + key),
-                        new Button(texts.get("withdraw"), WRONG + ":" + key)))
-                : List.of();
+        Button fine = new Button(texts.get(state.confirmationKey()), FINE + ":" + key);
+        Button wrong = new Button(texts.get("withdraw"), WRONG + ":" + key);
+        return state.doesNotAddUp() ? List.of(List.of(fine), List.of(wrong)) : List.of(List.of(fine, wrong));
     }
 
     @Override

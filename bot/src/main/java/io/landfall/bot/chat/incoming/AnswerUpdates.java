@@ -9,6 +9,7 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.person.CommandRecords;
 import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.person.PersonNames;
 import io.landfall.bot.state.person.Persons;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public final class AnswerUpdates {
     private final IncomingUpdates updates;
     private final RefusedUsers refusedUsers;
     private final Entrance entrance;
+    private final PersonNames names;
     private final SenderChats senders;
     private final CommandRecords records;
     private final IncomingHandler handler;
@@ -38,6 +40,7 @@ public final class AnswerUpdates {
     public AnswerUpdates(
             Database database,
             Persons persons,
+            PersonNames names,
             Datasets datasets,
             CommandRecords records,
             IncomingHandler handler,
@@ -49,6 +52,7 @@ public final class AnswerUpdates {
         this.refusedUsers = new RefusedUsers(clock);
         this.entrance = new Entrance(persons, refusedUsers, records, messages);
         this.senders = new SenderChats(persons, datasets, handler, messages, clock);
+        this.names = names;
         this.records = records;
         this.handler = handler;
         this.messages = messages;
@@ -112,6 +116,7 @@ public final class AnswerUpdates {
             }
             entrance.author(transaction, key, said).ifPresent(person -> {
                 chats.open(transaction, said.chatId());
+                said.userName().ifPresent(name -> names.note(transaction, person.id(), name));
                 said.language().ifPresent(language -> messages.meet(transaction, said.chatId(), language));
                 said.topic()
                         .filter(topic -> said.text().strip().matches("/(start|messages)(@\\w+)?"))

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The messages that people see, one row each, with its newest content. Putting a message again under its
@@ -25,6 +26,7 @@ public final class OutgoingMessages {
                     + " (select topic from chat_topic where chat_id = m.chat_id)) as topic from outgoing_message m ";
 
     private final String language;
+    private final UnaryOperator<String> authors;
     private final Clock clock;
     private final Signal changed;
 
@@ -32,9 +34,11 @@ public final class OutgoingMessages {
      * Raises the signal when there is something to send.
      *
      * @param language of chats where no one chose one
+     * @param authors gives the name of the author of a command
      */
-    public OutgoingMessages(String language, Clock clock, Signal changed) {
+    public OutgoingMessages(String language, UnaryOperator<String> authors, Clock clock, Signal changed) {
         this.language = language;
+        this.authors = authors;
         this.clock = clock;
         this.changed = changed;
     }
@@ -46,8 +50,9 @@ public final class OutgoingMessages {
 
     public Texts texts(Transaction transaction, long chatId) {
         return Texts.in(transaction
-                .first("select language from chat_language where chat_id = ?", row -> row.getString(1), chatId)
-                .orElse(language));
+                        .first("select language from chat_language where chat_id = ?", row -> row.getString(1), chatId)
+                        .orElse(language))
+                .naming(authors);
     }
 
     /** Writes to a chat in this language from now on. */

@@ -39,9 +39,9 @@ public final class InviteCommand implements BotCommand {
     }
 
     @Override
-    public String example() {
+    public String example(Transaction transaction, CommandCall asked) {
         return "/invite sender"
-                + datasets.all().stream()
+                + datasets.seenBy(transaction, asked.person()).stream()
                         .findFirst()
                         .map(first -> " " + NextStep.label(datasets.title(first.dataset())))
                         .orElse("");
@@ -68,8 +68,11 @@ public final class InviteCommand implements BotCommand {
                         .say("role." + each.word())
                         .line();
             }
-            return Content.Text.of(
-                    text.line().say("for-example").text(" ").code(example()).markup());
+            return Content.Text.of(text.line()
+                    .say("for-example")
+                    .text(" ")
+                    .code(example(transaction, asked))
+                    .markup());
         }
         if (!reading.choices().isEmpty()) {
             text.say("chat.invite.which");

@@ -2,6 +2,7 @@ package io.landfall.bot.notice.deployment;
 
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.text.HtmlText;
@@ -42,6 +43,6 @@ public final class BotDeploymentsCommand implements BotCommand {
                     .ifAny()
                     .ifPresent(message -> text.sentence(message).line());
         }
-        return Content.Text.of(text.markup());
+        return NextStep.toStatus(text.markup(), texts);
     }
 }

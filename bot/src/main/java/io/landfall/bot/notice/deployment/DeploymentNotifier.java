@@ -1,5 +1,6 @@
 package io.landfall.bot.notice.deployment;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
@@ -33,7 +34,13 @@ public final class DeploymentNotifier implements EventReaction {
         }
         for (long chatId : chats.subscribed(transaction, event.time())) {
             String key = "deployment:" + step.commandId() + ":" + chatId;
-            messages.put(transaction, key, chatId, Content.Text.of(text(step, messages.texts(transaction, chatId))));
+            Texts texts = messages.texts(transaction, chatId);
+            String html = text(step, texts);
+            messages.put(
+                    transaction,
+                    key,
+                    chatId,
+                    step.step().isLast() ? NextStep.toStatus(html, texts) : Content.Text.of(html));
         }
     }
 

@@ -1,11 +1,13 @@
 package io.landfall.bot.notice.mount;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.event.EventReaction;
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.event.StageEvent;
@@ -46,11 +48,12 @@ public final class MountNotifier implements EventReaction {
                 "Landfall: " + MountText.title(now.state(), messages.texts()),
                 Content.Text.of(MountText.change(now, messages.texts())));
         for (long chatId : chats.subscribed(transaction, event.time())) {
+            Texts texts = messages.texts(transaction, chatId);
             messages.put(
                     transaction,
                     "mount:" + event.id() + ":" + chatId,
                     chatId,
-                    Content.Text.of(MountText.change(now, messages.texts(transaction, chatId))));
+                    NextStep.toStatus(MountText.change(now, texts), texts));
         }
     }
 }

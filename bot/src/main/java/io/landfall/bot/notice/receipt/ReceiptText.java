@@ -1,6 +1,7 @@
 package io.landfall.bot.notice.receipt;
 
 import io.landfall.bot.state.file.FileView;
+import io.landfall.bot.state.file.ShownState;
 import io.landfall.bot.state.file.StatementWords;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
@@ -10,6 +11,7 @@ import io.landfall.contract.reading.Statement;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.totals.statement.ShownStatement;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,7 +74,32 @@ final class ReceiptText {
         if (file.is(FileStatus.WAITS)) {
             text.line().say("receipt.answer");
         }
+        nextStep(file, receipt).ifPresent(key -> text.line().line().say(key));
         return text.markup();
+    }
+
+    /** The key of what the sender does next, unless the headline or a remark has it. */
+    private static Optional<String> nextStep(FileView file, Receipt receipt) {
+        if (file.known().returned().isPresent()
+                || !ReceiptWriter.wrongCells(file).isEmpty()
+                || receipt.statement().flatMap(ShownStatement::loss).isPresent()) {
+            return Optional.empty();
+        }
+        ShownState outcome = ReceiptWriter.outcome(file);
+        if (outcome.is(ShownState.FAILED)
+                || (outcome.is(ShownState.EMPTY) && file.rows().quarantined() == 0)) {
+            return Optional.of("receipt.next.again");
+        }
+        if (outcome.is(ShownState.WITHDRAWN, ShownState.LEFT_OUT)) {
+            return Optional.of("receipt.next.ask");
+        }
+        return Optional.of("receipt.next.none")
+                .filter(_ -> outcome.is(
+                        ShownState.STORED,
+                        ShownState.DUPLICATE,
+                        ShownState.CORRECTED,
+                        ShownState.REPLACED,
+                        ShownState.RENAMED));
     }
 
     /** What is lost with its first lines, then the balance. */

@@ -1,11 +1,14 @@
 package io.landfall.bot.notice.service;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.event.EventReaction;
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
@@ -18,12 +21,14 @@ public final class ServiceNotifier implements EventReaction {
     static final String BOT = "bot";
 
     private final Services services;
+    private final Datasets datasets;
     private final Mails mails;
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    public ServiceNotifier(Services services, Mails mails, Chats chats, OutgoingMessages messages) {
+    public ServiceNotifier(Services services, Datasets datasets, Mails mails, Chats chats, OutgoingMessages messages) {
         this.services = services;
+        this.datasets = datasets;
         this.mails = mails;
         this.chats = chats;
         this.messages = messages;
@@ -53,14 +58,22 @@ public final class ServiceNotifier implements EventReaction {
         mails.put(
                 transaction,
                 event.time(),
-                "Landfall: " + ServiceText.headline(now, messages.texts()),
-                Content.Text.of(ServiceText.change(now, messages.texts())));
+                "Landfall: " + ServiceText.headline(now, this::title, messages.texts()),
+                Content.Text.of(ServiceText.change(now, this::title, messages.texts())));
         for (long chatId : chats.subscribed(transaction, event.time())) {
+            Texts texts = messages.texts(transaction, chatId);
+            String html = ServiceText.change(now, this::title, texts);
             messages.put(
                     transaction,
                     "service:" + event.id() + ":" + chatId,
                     chatId,
-                    Content.Text.of(ServiceText.change(now, messages.texts(transaction, chatId))));
+                    now.name().startsWith(ServiceText.FILES)
+                            ? NextStep.toLate(html, texts)
+                            : NextStep.toStatus(html, texts));
         }
+    }
+
+    private String title(String dataset) {
+        return NextStep.label(datasets.title(dataset));
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.ServiceState;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The state of a service in words. */
 public final class ServiceText {
@@ -22,9 +23,13 @@ public final class ServiceText {
 
     /** What people call a service. */
     public static String title(String name, Texts texts) {
+        return title(name, dataset -> dataset, texts);
+    }
+
+    private static String title(String name, UnaryOperator<String> datasetTitles, Texts texts) {
         if (name.startsWith(FILES)) {
             String[] parts = name.split(":", -1);
-            return texts.get("service.files", parts[1], parts[parts.length - 1]);
+            return texts.get("service.files", datasetTitles.apply(parts[1]), parts[parts.length - 1]);
         }
         if (name.startsWith(PROCESS)) {
             return texts.get("service.process", name.substring(PROCESS.length()));
@@ -52,12 +57,12 @@ public final class ServiceText {
     }
 
     /** Who, and how it is. */
-    static String headline(Services.Service service, Texts texts) {
-        return title(service.name(), texts) + " " + standing(service.name(), service.state(), texts);
+    static String headline(Services.Service service, UnaryOperator<String> datasetTitles, Texts texts) {
+        return title(service.name(), datasetTitles, texts) + " " + standing(service.name(), service.state(), texts);
     }
 
-    static String change(Services.Service service, Texts texts) {
-        HtmlText text = new HtmlText(texts).bold(headline(service, texts));
+    static String change(Services.Service service, UnaryOperator<String> datasetTitles, Texts texts) {
+        HtmlText text = new HtmlText(texts).boldTitle(headline(service, datasetTitles, texts));
         return service.state() == ServiceState.RUNNING && !service.name().startsWith(FILES)
                 ? text.markup()
                 : text.line().sentences(service.detail()).markup();

@@ -39,7 +39,9 @@ public record ShownRow(RowView row, Texts texts) {
 
     /** The person, without the way by which the command came. */
     public String author(RowView.Edit edit) {
-        return edit.by().equals("web") ? texts.get("cells.on-page") : edit.by().replaceFirst("^(web|link):", "");
+        return edit.by().equals("web")
+                ? texts.get("cells.on-page")
+                : texts.author(edit.by()).replaceFirst("^(web|link):", "");
     }
 
     /** What {@code row.js} shows, in JSON. */

@@ -125,7 +125,10 @@ public enum Remedy {
                 .replace("{id}", file.file().fileId());
     }
 
-    public String label(Texts texts) {
+    public String label(FileView file, Texts texts) {
+        if (this == CONFIRM) {
+            return texts.get(file.known().confirmationKey());
+        }
         return texts.get(this == SHOW_SHEET ? "sheet.open" : "overview.remedy." + name());
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Renders the templates of {@code src/main/jte}, which escape every value by its place. */
@@ -25,6 +26,7 @@ public final class Pages {
     private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
 
     private static final String LANGUAGE = "language";
+    private static final String AUTHORS = "authors";
     private static final String STARTING = "starting";
 
     private Pages() {}
@@ -44,10 +46,17 @@ public final class Pages {
     /** The texts in the reader's language: that of a cookie, or else of the browser. */
     public static Texts texts(Context context) {
         return Texts.in(Optional.ofNullable(context.<String>attribute(LANGUAGE))
-                .or(() -> Optional.ofNullable(context.cookie(LANGUAGE)))
-                .or(() -> Optional.ofNullable(context.header("Accept-Language"))
-                        .map(accepted -> accepted.split("[,;]", 2)[0]))
-                .orElse(""));
+                        .or(() -> Optional.ofNullable(context.cookie(LANGUAGE)))
+                        .or(() -> Optional.ofNullable(context.header("Accept-Language"))
+                                .map(accepted -> accepted.split("[,;]", 2)[0]))
+                        .orElse(""))
+                .naming(Objects.requireNonNullElse(
+                        context.<UnaryOperator<String>>attribute(AUTHORS), author -> author));
+    }
+
+    /** Has all pages show the authors of changes by these names. */
+    public static WebFeature naming(UnaryOperator<String> authors) {
+        return routes -> routes.before(context -> context.attribute(AUTHORS, authors));
     }
 
     /** Chooses the language of this answer and of the browser's later ones. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
@@ -409,6 +410,16 @@ public record FileState(
     /** Whether it counts although it differs a lot from earlier files. A doubt is answered first. */
     public boolean needsConfirmation() {
         return is(FileStatus.AMBER) && doubt().isEmpty();
+    }
+
+    /** Whether it is a form whose own totals or formulas disagree with its figures. */
+    public boolean doesNotAddUp() {
+        return notes().stream().anyMatch(note -> CheckList.wrongCells(note).isPresent());
+    }
+
+    /** The key of the text on the button that confirms it. */
+    public String confirmationKey() {
+        return doesNotAddUp() ? "unusual.as-typed" : "unusual.confirm";
     }
 
     /** Whether a stage is behind the file: its event was received, or a later one. */

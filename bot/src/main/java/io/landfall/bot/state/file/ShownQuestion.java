@@ -5,6 +5,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.columns.LineChanges;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
@@ -84,11 +85,12 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         return ColumnChoices.areAskedBy(question());
     }
 
-    /** Whether an answer can hold from now on, and does not anyway, as one about the columns of all files does. */
+    /** Whether an answer can hold from now on, and does not anyway, as one that changes the columns or the lines of all files does. */
     public boolean canLast(int place) {
         return first.doubt()
                 .map(doubt -> doubt.canLast(doubt.options().get(place).answer()))
                 .orElseGet(() -> !isDoubt()
+                        && !LineChanges.isOne(question(), question().choices().get(place))
                         && !(shared
                                 && (isAboutHeaders()
                                         || CodeQuestion.hasId(question().id())))

@@ -1,5 +1,6 @@
 package io.landfall.bot.upgrade.audit;
 
+import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.outgoing.Chats;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
@@ -117,6 +118,6 @@ public final class FollowAudits {
                         .text(texts.get("audited.count." + group, list.of(group).size()));
             }
         }
-        return Content.Text.of(text.line().line().say("audited.chat").markup());
+        return NextStep.toPage(text.line().line().say("audited.chat").markup(), texts);
     }
 }

@@ -24,7 +24,7 @@ class BotMetricsTest {
     @Test
     void publishesWaitingSentAndFailedMessagesUpdatesAndTheAgeOfThePoll() throws Exception {
         TestClock clock = new TestClock();
-        OutgoingMessages messages = new OutgoingMessages("en", clock, new Signal());
+        OutgoingMessages messages = new OutgoingMessages("en", author -> author, clock, new Signal());
         FakeMessenger messenger = new FakeMessenger();
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         ObjectName name = new ObjectName(BotMetrics.NAME);

@@ -28,7 +28,7 @@ class SendMessagesTest {
 
     private final TestClock clock = new TestClock();
     private final FakeMessenger messenger = new FakeMessenger();
-    private final OutgoingMessages messages = new OutgoingMessages("en", clock, new Signal());
+    private final OutgoingMessages messages = new OutgoingMessages("en", author -> author, clock, new Signal());
     private final Chats chats = new Chats(List.of(CHAT, OTHER), clock);
     private final List<String> lastSeen = new ArrayList<>();
     private Database database;
