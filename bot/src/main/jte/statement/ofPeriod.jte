@@ -1,22 +1,22 @@
 @import io.landfall.bot.page.period.PeriodPages
+@import io.landfall.bot.page.period.PeriodStatements
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.check.CheckList
 @import io.landfall.totals.statement.JoinedStatement
 @import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.message.Message
 @import io.landfall.contract.reading.Statement.Kind
-@import java.util.Optional
 @param Texts texts
 @param String dataset
-@param Optional<JoinedStatement> statement
-@param Message problem
+@param PeriodStatements.Stated stated
 <%-- Each item opens to its files, whose pages have the cells. --%>
 <div id="content">
-  @if(statement.isEmpty())
-    <p class="hint">${texts.said(problem)}</p>
+  @if(stated.statement().isEmpty())
+    <p class="hint">${texts.said(stated.problem())}</p>
   @else
-    !{JoinedStatement joined = statement.get();}
+    !{JoinedStatement joined = stated.statement().get();}
     @if(!joined.reconciles())<p class="message warning"><b><bdi>${texts.said(joined.difference())}</bdi></b></p>@endif
+    @if(stated.headline().isPresent())@template.statement.headline(texts, dataset, stated.headline().get())@endif
     @template.statement.table(texts = texts, shown = joined.shown(), showsCells = false)
     @for(ShownStatement.Line line : joined.shown().balance().stream().filter(ShownStatement.Line::isDeducted).toList())
       !{Kind kind = line.item().orElseThrow().kind(); var parts = joined.partsWith(kind);}

@@ -159,7 +159,7 @@ class PeriodsPageTest {
     @Test
     void noRevisionIsAskedForWhileFilesAreProcessedAgain() throws Exception {
         ClosedPeriod.Rereading rereading = new ClosedPeriod.Rereading("", List.of("a-g1"));
-        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", 1, 0, Optional.of(rereading)));
+        files.history.close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", 1, 0, Optional.of(rereading)));
         report();
         assertThat(commands()).isEmpty();
         assertThat(words("?period=2026-02")).contains("not final yet");
@@ -349,22 +349,8 @@ class PeriodsPageTest {
     }
 
     private void close(long revised, long passed, HeldChange... held) {
-        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed, Optional.empty()), held);
-    }
-
-    private void close(ClosedPeriod period, HeldChange... held) {
-        Closing closing = new Closing(List.of(period), List.of(), List.of(held), List.of());
-        files.history.commit(new Change(
-                files.history.state.number() + 1,
-                cause(Change.Kind.CLOSING),
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Effect.NONE,
-                Optional.of(closing)));
+        files.history.close(
+                new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed, Optional.empty()), held);
     }
 
     private List<String> commands() {

@@ -84,7 +84,8 @@ class SeveralReportsTest {
         store("c.csv", "2026-02");
         assertThat(newRequests()).containsExactlyInAnyOrder("2026-02-01 2", "memo 2026-02-01 2");
 
-        closeFebruary();
+        offices.lone.job.history(Offices.DATASET).close("2026-02", offices.lone.clock.instant());
+        offices.lone.job.follow(Offices.DATASET);
         assertThat(newRequests()).containsExactlyInAnyOrder("2026-02-01", "memo 2026-02-01", "act 2026-02-01");
         assertThat(newRequests()).isEmpty();
     }
@@ -302,27 +303,6 @@ class SeveralReportsTest {
                                 .build(),
                         new Version.Facts("", span, Optional.empty(), Optional.empty()),
                         new Effect(List.of(new Effect.Slice("", month, span, 1, 0, 0, List.of()))));
-        offices.lone.job.follow(Offices.DATASET);
-    }
-
-    private void closeFebruary() {
-        TestHistory history = offices.lone.job.history(Offices.DATASET);
-        long number = history.state.number() + 1;
-        Change.Cause cause =
-                new Change.Cause(Change.Kind.CLOSING, "", offices.lone.clock.instant(), "", Message.NONE, 0);
-        ClosedPeriod closed = new ClosedPeriod(
-                CalendarPeriod.parse("2026-02").orElseThrow(), cause.at(), "", number, 0, Optional.empty());
-        history.commit(new Change(
-                number,
-                cause,
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Effect.NONE,
-                Optional.of(new Closing(List.of(closed), List.of(), List.of(), List.of()))));
         offices.lone.job.follow(Offices.DATASET);
     }
 

@@ -1,9 +1,13 @@
 package io.landfall.bot;
 
 import io.landfall.contract.internal.history.Adoption;
+import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
@@ -109,6 +113,27 @@ final class TestHistory {
                 rows,
                 places,
                 effect));
+    }
+
+    /** Closes a period, such as {@code 2026-02}. */
+    void close(String period, Instant at) {
+        close(new ClosedPeriod(
+                CalendarPeriod.parse(period).orElseThrow(), at, "web", state.number() + 1, 0, Optional.empty()));
+    }
+
+    /** Commits a closed period in any state, with the changes that wait for it. */
+    void close(ClosedPeriod period, HeldChange... held) {
+        commit(new Change(
+                state.number() + 1,
+                new Change.Cause(Change.Kind.CLOSING, "", period.at(), period.by(), Message.NONE, 0),
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Effect.NONE,
+                Optional.of(new Closing(List.of(period), List.of(), List.of(held), List.of()))));
     }
 
     Change commit(Change change) {

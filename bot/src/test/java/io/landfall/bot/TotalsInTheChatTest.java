@@ -8,22 +8,18 @@ import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData.Command;
-import io.landfall.contract.internal.history.CalendarPeriod;
-import io.landfall.contract.internal.history.Change;
-import io.landfall.contract.internal.history.ClosedPeriod;
-import io.landfall.contract.internal.history.Closing;
-import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The day's work by buttons: totals, who is late, closing and reports. */
 class TotalsInTheChatTest {
@@ -156,6 +152,47 @@ class TotalsInTheChatTest {
                 .contains("February 2026", "Counted · 2 rows\nAmount: 600.5", "north 2.csv");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                  | 2026-02 | north 2.csv: 200;south 2.csv: 4,000;Total: 4,200                    | 4,200
+            ''                  | 2026    | north 1.csv: 30;north 2.csv: 200;south 2.csv: 4,000;Total: 4,230    | 4,230
+            ', last: [All]'     | 2026    | north 2.csv: 200;south 2.csv: 4,000;Total: 4,200                    | 4,200
+            ', averaged: [All]' | 2026    | ''                                                                  | 2,115
+            """)
+    void theStatementOfFormsAddsUpOnlyTheCellOfTheTotal(
+            String rule, String period, String shares, String total, @TempDir Path other) throws Exception {
+        offices.close();
+        offices = new Offices(
+                other,
+                Offices.CONTRACT.replace(
+                                "      - {name: amount",
+                                "      - {name: item, logicalType: string}\n      - {name: amount")
+                        + "  - {property: landfall.overview, value: {sums: [amount]}}\n"
+                        + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Bonus, All], months: 1,"
+                        + " headline: {line: All, column: amount}" + rule + "}}\n");
+        offices.look();
+        offices.store("north 1.csv", "North", "2026-01-31", 3, 30);
+        offices.store("north 2.csv", "North", "2026-02-28", 3, 200);
+        offices.store("south 2.csv", "Юг", "2026-02-28", 3, 4000);
+        offices.sql("alter table landfall.climate_daily add item text");
+        offices.sql("update landfall.climate_daily set item = (array['Wages', 'Bonus', 'All'])[_row],"
+                + " amount = amount * (array[0.9, 0.1, 1])[_row]");
+
+        Seen totals = say(ADMIN, "/totals Daily climate " + period);
+        String statement = press(totals, "Statement").text();
+
+        assertThat(List.of(totals.text(), statement))
+                .allSatisfy(text -> assertThat(text).contains("Amount, All\n" + total));
+        assertThat(statement).doesNotContain("reconcile");
+        assertThat(statement.lines().filter(line -> line.matches("(.*csv|Total): [\\d,]+")))
+                .containsExactly(shares.isEmpty() ? new String[0] : shares.split(";", -1));
+        String days = period.equals("2026") ? "" : "?from=2026-02-01&to=2026-02-28";
+        assertThat(offices.ask("GET", Offices.PAGE + "/statement" + days, "")
+                        .body()
+                        .replaceAll("(<[^>]*>|\\s)+", " "))
+                .contains(shares.replaceAll("[:;] ?", " "), "Total " + total);
+    }
+
     @Test
     void closesOnlyAfterASecondPressAndThenOffersToReopen() throws Exception {
         Seen totals = say(ADMIN, "/totals");
@@ -166,7 +203,8 @@ class TotalsInTheChatTest {
         press(question, "Yes, close");
         assertThat(given("close")).containsExactly(Map.of("dataset", Offices.DATASET, "period", "2026-02"));
 
-        close("2026-Q1");
+        offices.lone.job.history(Offices.DATASET).close("2026-Q1", Instant.EPOCH);
+        offices.lone.bot.parts.histories.readNewest(Offices.DATASET, state -> state.number());
         Seen closed = again(totals);
         assertThat(closed.text()).contains("🔒 closed");
         press(press(closed, "Reopen Q1 2026"), "Yes, reopen");
@@ -260,24 +298,6 @@ class TotalsInTheChatTest {
         assertThat(offices.lone.bot.menu(Role.SENDER, Texts.in("en")))
                 .containsKey("totals")
                 .doesNotContainKey("people");
-    }
-
-    private void close(String period) throws Exception {
-        TestHistory history = offices.lone.job.history(Offices.DATASET);
-        ClosedPeriod closed = new ClosedPeriod(
-                CalendarPeriod.parse(period).orElseThrow(), Instant.EPOCH, "web", 1, 0, Optional.empty());
-        history.commit(new Change(
-                history.state.number() + 1,
-                PeriodsPageTest.cause(Change.Kind.CLOSING),
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Effect.NONE,
-                Optional.of(new Closing(List.of(closed), List.of(), List.of(), List.of()))));
-        offices.lone.bot.parts.histories.readNewest(Offices.DATASET, state -> state.number());
     }
 
     private List<Map<String, String>> given(String verb) {

@@ -4,6 +4,7 @@ import io.landfall.bot.chat.command.NextStep;
 import io.landfall.bot.chat.command.PeriodLink.Step;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.page.period.FormHeadline;
 import io.landfall.bot.page.period.PeriodStatements;
 import io.landfall.bot.page.period.PeriodView;
 import io.landfall.bot.state.file.StatementWords;
@@ -14,6 +15,7 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.reading.Statement;
 import io.landfall.totals.statement.JoinedStatement;
 import io.landfall.totals.statement.ShownStatement;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 record PeriodScreens(ShownPeriod shown, Person person) {
     private static final int MAX_FILES = 5;
     private static final int MAX_STATED_FILES = 8;
+    private static final int MAX_SHARES = 20;
     private static final int MAX_FORMS = 20;
 
     /**
@@ -168,11 +171,36 @@ record PeriodScreens(ShownPeriod shown, Person person) {
             writeTotal(text, known);
             text.line();
         }
-        stated.statement().ifPresentOrElse(joined -> write(text, joined), () -> text.sentence(stated.problem()));
+        Optional<FormHeadline> byFile =
+                stated.headline().filter(headline -> !headline.shares().isEmpty());
+        byFile.ifPresent(headline -> writeShares(text, headline));
+        stated.headline()
+                .ifPresent(any -> text.say("statement.only-lines").line().line());
+        int listed = byFile.map(headline -> headline.shares().size()).orElse(0);
+        stated.statement()
+                .ifPresentOrElse(joined -> write(text, joined, listed), () -> text.sentence(stated.problem()));
         return message(text, List.of(List.of(button(Step.TOTALS, "day.back"))));
     }
 
-    private void write(HtmlText text, JoinedStatement joined) {
+    private void writeShares(HtmlText text, FormHeadline headline) {
+        text.bold(texts().get("statement.by-file")).line();
+        headline.shares().stream()
+                .limit(MAX_SHARES)
+                .forEach(share -> text.name(share.file().name())
+                        .text(": " + texts().number(share.figure()))
+                        .line());
+        if (headline.shares().size() > MAX_SHARES) {
+            text.say("more", headline.shares().size() - MAX_SHARES)
+                    .text(": " + texts().number(headline.sumAfter(MAX_SHARES)))
+                    .line();
+        }
+        text.bold(texts().get("statement.total") + ": " + texts().number(headline.total()))
+                .line()
+                .line();
+    }
+
+    /** The files that count are not named again if all of them are {@code listed} above. */
+    private void write(HtmlText text, JoinedStatement joined, int listed) {
         Stream.concat(joined.difference().ifAny().stream(), joined.shown().loss().stream())
                 .forEach(warning -> text.text("⚠️ ").sentence(warning).line().line());
         List<String> columns = joined.statement().columns();
@@ -184,7 +212,10 @@ record PeriodScreens(ShownPeriod shown, Person person) {
                         .title(columns.get(column))
                         .text(": " + StatementWords.amount(line.amounts().get(column), texts()));
             }
-            line.item().ifPresent(item -> writeFiles(text, joined.partsWith(item.kind())));
+            line.item()
+                    .map(item -> joined.partsWith(item.kind()))
+                    .filter(parts -> !line.is(Statement.Kind.COUNTED) || parts.size() > listed)
+                    .ifPresent(parts -> writeFiles(text, parts));
             text.line().line();
         }
         joined.notes().forEach(note -> text.sentence(note).line());

@@ -3,10 +3,10 @@ package io.landfall.bot.page.period;
 import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.state.totals.Cell;
 import io.landfall.bot.state.totals.KeptTotals;
-import io.landfall.bot.state.totals.SenderTotals;
 import io.landfall.bot.state.totals.Summed;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
@@ -20,6 +20,7 @@ import io.landfall.totals.statement.JoinedStatement;
 import io.landfall.totals.statement.StatedFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,10 +53,14 @@ public final class PeriodStatements {
         this.hdfs = hdfs;
     }
 
-    /** The statement of some days, or why there is none. */
-    public record Stated(Optional<JoinedStatement> statement, Message problem) {
+    /**
+     * The statement of some days, or why there is none.
+     *
+     * @param headline of fixed forms, whose statement has no amounts
+     */
+    public record Stated(Optional<JoinedStatement> statement, Optional<FormHeadline> headline, Message problem) {
         private static Stated none(Message problem) {
-            return new Stated(Optional.empty(), problem);
+            return new Stated(Optional.empty(), Optional.empty(), problem);
         }
     }
 
@@ -71,32 +76,25 @@ public final class PeriodStatements {
             if (known.isBehind() || known.totals().isEmpty()) {
                 return Stated.none(Message.of("statement.behind"));
             }
-            if (!fits(known.totals().get(), days)) {
+            if (!days.equals(Days.ALL) && !known.totals().get().canGive(span(days))) {
                 return Stated.none(Message.of("statement.no-total"));
             }
-            return new Stated(
-                    Optional.of(join(rules, files, known.totals().get().summed(), column)), Message.NONE);
+            Summed summed = known.totals().get().summed();
+            Optional<FormHeadline> headline = column.filter(any -> rules.form().isPresent() && summed.hasSums())
+                    .flatMap(name -> FormHeadline.of(contract.titleOf(name), summed, files, cell -> isIn(cell, days)));
+            return new Stated(Optional.of(join(rules, files, summed, column)), headline, Message.NONE);
         } catch (IOException e) {
             LOG.warn("the statement of {} can't be made: {}", contract.dataset(), e.toString());
             return Stated.none(Message.of("history.unavailable"));
         }
     }
 
-    /** Totals are kept by the periods in which files are due, and can't be cut. */
-    private static boolean fits(SenderTotals totals, Days days) {
-        return days.equals(Days.ALL)
-                || (totals.byDates()
-                        && totals.summed().cells().stream()
-                                .allMatch(cell ->
-                                        cell.days().isEmpty() || !days.mayHave(cell.days()) || isIn(cell, days)));
+    private static Span span(Days days) {
+        return new Span(days.first().atStartOfDay(), days.last().atTime(LocalTime.MAX));
     }
 
     private static boolean isIn(Cell cell, Days days) {
-        return days.equals(Days.ALL)
-                || cell.days()
-                        .filter(span -> days.contains(span.first().toLocalDate())
-                                && days.contains(span.last().toLocalDate()))
-                        .isPresent();
+        return days.equals(Days.ALL) || cell.days().filter(span(days)::covers).isPresent();
     }
 
     private JoinedStatement join(TotalRules rules, StatedFiles files, Summed summed, Optional<String> column)

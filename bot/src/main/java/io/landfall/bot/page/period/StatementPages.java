@@ -37,10 +37,7 @@ public final class StatementPages implements WebFeature {
                 .filter(contract.overview().sums()::contains)
                 .or(TotalRules.of(contract)::total);
         PeriodStatements.Stated stated = statements.of(contract, days, column);
-        Pages.show(
-                context,
-                "statement/ofPeriod",
-                Map.of("dataset", contract.dataset(), "statement", stated.statement(), "problem", stated.problem()));
+        Pages.show(context, "statement/ofPeriod", Map.of("dataset", contract.dataset(), "stated", stated));
     }
 
     private static Optional<LocalDate> day(Context context, String name) {
