@@ -83,7 +83,7 @@
           <tr data-key="${made.report().reportId()}">
             <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1 && !PeriodCommands.isDraft(made.report().commandId()))<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif
               @template.outdated.mark(texts = texts, standing = standing)</td>
-            <td>@template.reportDays(texts, made.report())</td>
+            <td>@template.reportDays(texts, made)</td>
             <td class="documents">
               @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
               @for(Document document : made.present())

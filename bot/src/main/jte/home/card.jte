@@ -31,7 +31,7 @@
   @if(card.lastReport().isPresent())
     !{var made = card.lastReport().get().made();}
     <p class="partly"><small>${texts.get("home.last-report")}</small>
-      @template.reportDays(texts, made.report())
+      @template.reportDays(texts, made)
       @if(made.report().file().isPresent())(<bdi>${made.report().file().get().name()}</bdi>)@endif
       @for(var document : made.present())<a href="/reports/${made.report().reportId()}/${document.kind()}">${document.kind().toUpperCase()}</a> @endfor
       @if(card.lastReport().get().isOutdated())<a class="state" href="${card.lastReport().get().address()}">${texts.get("outdated.mark")}</a>@endif</p>

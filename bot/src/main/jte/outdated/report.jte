@@ -4,7 +4,7 @@
 @import io.landfall.totals.report.PeriodCommands
 @param Texts texts
 @param Reports.Made made
-<p class="hint">@template.reportDays(texts, made.report()) · ${PeriodCommands.isDraft(made.report().commandId()) ? texts.get("outdated.draft") : texts.get("outdated.revision", made.report().revision())} · <time datetime="${texts.iso(made.at())}">${texts.iso(made.at())}</time></p>
+<p class="hint">@template.reportDays(texts, made) · ${PeriodCommands.isDraft(made.report().commandId()) ? texts.get("outdated.draft") : texts.get("outdated.revision", made.report().revision())} · <time datetime="${texts.iso(made.at())}">${texts.iso(made.at())}</time></p>
 <p class="actions">
   @if(made.present().isEmpty())<span class="hint">${texts.get("gone.documents")}</span>@endif
   @for(Document document : made.present())

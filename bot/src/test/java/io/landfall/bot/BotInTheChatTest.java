@@ -105,7 +105,8 @@ class BotInTheChatTest {
         await(message -> text(message).contains("⏳ Waiting 1 file"));
 
         bot.take(TestEvents.arrived(second));
-        Message taken = await(message -> text(message).contains("· version 2"));
+        Message taken = await(
+                message -> text(message).contains(FILE.name()) && !text(message).contains("Waits"));
         chat.sendAsUser(ChatServer.YOU, "/files");
 
         assertThat(taken.messageId()).isEqualTo(waiting.messageId());
@@ -314,7 +315,7 @@ class BotInTheChatTest {
                 .hasSize(1);
         assertThat(documents)
                 .flatExtracting(message -> message.caption().stream().toList())
-                .contains("📊 Climate summary 2012\nDaily climate · 2012-01-01 to 2012-12-31");
+                .contains("📊 Climate summary 2012\nDaily climate\n2012");
         Path received =
                 chat.file(documents.get(0).document().orElseThrow().fileId()).orElseThrow();
         assertThat(received).hasContent("hello");

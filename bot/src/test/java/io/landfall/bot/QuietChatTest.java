@@ -13,6 +13,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +93,31 @@ class QuietChatTest {
 
         files.failed(first);
         assertThat(chat()).contains("edit 1: ❌", "An earlier version still counts", "send 2 reply 1: ❌");
+    }
+
+    @Test
+    void namesAVersionOnlyAfterAnotherContent() throws Exception {
+        LedgerEntry asked = files.entry("a.csv", "North", 0)
+                .failed(new LedgerEntry.Failure("landing", Question.REASON, Message.text("Which sheet?")))
+                .build();
+        files.arrive(asked, Place.Outcome.ASKS, "");
+        chat();
+        files.stored(
+                files.entry("a.csv", "North", 20).content(asked.raw(), asked.sha256()).build());
+        assertThat(chat() + say("/files")).contains("20 rows count").doesNotContain("· version");
+
+        files.stored("a.csv", "North", 21);
+        assertThat(List.of(chat(), say("/files"))).allMatch(text -> text.contains("· version 3"));
+    }
+
+    @Test
+    void namesTheMonthOfAForm(@TempDir Path other) throws Exception {
+        offices.close();
+        open(other, Offices.CONTRACT.replace("      - {name: amount", "      - {name: item, logicalType: string}\n      - {name: amount")
+                + "  - {property: landfall.fixedForm, value: {by: [item], months: 1}}\n");
+        offices.sql("alter table landfall.climate_daily add item text default 'Wages'");
+        offices.store("a.csv", "North", "2026-02-28", 1, 250.5);
+        assertThat(chat()).contains("Period: February 2026");
     }
 
     @Test

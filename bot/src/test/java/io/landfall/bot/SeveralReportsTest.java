@@ -15,15 +15,10 @@ import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
-import io.landfall.contract.internal.history.CalendarPeriod;
-import io.landfall.contract.internal.history.Change;
-import io.landfall.contract.internal.history.ClosedPeriod;
-import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.message.Message;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,8 +123,8 @@ class SeveralReportsTest {
         assertThat(addresses).containsExactly("chief@example.org");
         assertThat(offices.lone.bot.parts.deliveries.content(draft, Texts.in("en")))
                 .asString()
-                .contains("Draft: the period is open")
-                .doesNotContain("Version 2");
+                .contains("1970-01-01 · draft")
+                .doesNotContain("version 2");
         assertThat(offices.ask("GET", Offices.PAGE + "/reports", "").body())
                 .contains("<bdi>Memo</bdi>", "<option value=\"memo\">The memo</option>")
                 .doesNotContain("Version 2");

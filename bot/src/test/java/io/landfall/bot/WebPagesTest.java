@@ -310,7 +310,7 @@ class WebPagesTest {
     void keepsWhoAskedForWhatAndWhatCameOfIt() throws Exception {
         bot.take(TestEvents.ofEveryType("telegram-1", "telegram-2"));
         assertThat(get("/system").body()).contains("cli", "Other pages", "Streaming job");
-        assertThat(get("/reports").body()).contains("Climate summary 2012", "2012-01-01 … 2012-12-31");
+        assertThat(get("/reports").body()).contains("Climate summary 2012", "<td>2012</td>");
     }
 
     @Test

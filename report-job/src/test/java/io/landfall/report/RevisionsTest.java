@@ -74,7 +74,7 @@ class RevisionsTest {
                 .startsWith("Quantity 301")
                 .endsWith(
                         "Rows were corrected after they arrived, so the figures may differ from these originals: march.csv.",
-                        "Revision 2. Since revision 1 (change 2), in all rows of the period: 1 row added, 1 row removed, Quantity −20.",
+                        "Version 2. Since version 1 (change 2), in all rows of the period: 1 row added, 1 row removed, Quantity −20.",
                         "North, March 2026: 1 row removed, Quantity −20.",
                         "South: 1 row added.");
 
@@ -145,7 +145,7 @@ class RevisionsTest {
 
         history.close("2026-03");
         assertThat(DocumentTexts.docx(document(report(1, 0, PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED))))
-                .startsWith("revision 1");
+                .startsWith("version 1");
     }
 
     @Test
@@ -160,19 +160,19 @@ class RevisionsTest {
 
         assertThat(DocumentTexts.docx(third))
                 .endsWith(
-                        "Revision 3. Since revision 1 (change 3), in all rows of the period: 2 rows added.",
+                        "Version 3. Since version 1 (change 3), in all rows of the period: 2 rows added.",
                         "East: 1 row added.",
                         "South: 1 row added.",
-                        "Of these changes, since revision 2: 1 row added.");
+                        "Of these changes, since version 2: 1 row added.");
         assertThat(document(report(3, 5))).hasSameBinaryContentAs(third);
 
         history.close("2026-03"); // it was reopened
         assertThat(DocumentTexts.docx(document(report(4, 0, closing))))
-                .endsWith("Revision 4. Since revision 3 (change 5), in all rows of the period: nothing has changed.");
+                .endsWith("Version 4. Since version 3 (change 5), in all rows of the period: nothing has changed.");
         history.accept("last.csv", 1, "West", "2026-03-22T08:00", "'Jam', 60000, 1");
         assertThat(DocumentTexts.docx(document(report(5, 0, closing))))
                 .endsWith(
-                        "Revision 5. Since revision 4 (change 6), in all rows of the period: 1 row added.",
+                        "Version 5. Since version 4 (change 6), in all rows of the period: 1 row added.",
                         "West: 1 row added.");
     }
 
@@ -187,8 +187,8 @@ class RevisionsTest {
         assertThat(second.report().title()).isEqualTo("Stock (closed period)");
         assertThat(second.report().fileName()).isEqualTo("Stock (closed period)");
         assertThat(DocumentTexts.docx(ordinary)).containsExactly("Quantity 321");
-        assertThat(DocumentTexts.docx(first)).contains("Quantity 21", "Report of a closed period, revision 1.");
-        assertThat(DocumentTexts.docx(document(second))).anyMatch(text -> text.contains("revision 1 (change 2)"));
+        assertThat(DocumentTexts.docx(first)).contains("Quantity 21", "Report of a closed period, version 1.");
+        assertThat(DocumentTexts.docx(document(second))).anyMatch(text -> text.contains("version 1 (change 2)"));
         assertThat(document(report(1, 2))).hasSameBinaryContentAs(first);
     }
 

@@ -12,7 +12,6 @@ import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.totals.report.PeriodCommands;
 import java.time.Clock;
@@ -88,19 +87,13 @@ public final class ReportDeliveries implements DeliveryReaction {
 
     /** The documents with the title of the report; their places if all are too large to be sent. */
     public Content content(EventData.ReportReady report, Texts texts) {
-        HtmlText caption =
-                new HtmlText(texts).text("📊 ").sentence(report.title()).line();
-        caption.dataset(datasets.title(report.dataset())).text(" · ");
-        caption.text(
-                report.undated()
-                        ? texts.get("report.undated")
-                        : texts.get("period", texts.day(report.from()), texts.day(report.to())));
+        HtmlText caption = heading(report, texts);
         if (PeriodCommands.isOfClosedPeriod(report.commandId())) {
-            caption.line().text("🔒 ").say("periods.report.closed", report.revision());
+            caption.text(" · 🔒 " + version(report, texts));
         } else if (PeriodCommands.isDraft(report.commandId())) {
-            caption.line().say("day.draft");
+            caption.text(" · ").say("outdated.draft").line().say("day.draft");
         } else if (isLaterRevision(report)) {
-            caption.line().say("report.revision", report.revision());
+            caption.text(" · " + version(report, texts));
         }
         List<Content.Document> documents = new ArrayList<>();
         for (EventData.Document document : sorted(report.documents())) {
@@ -119,16 +112,33 @@ public final class ReportDeliveries implements DeliveryReaction {
                 : new Content.Report(report.reportId(), report.dataset(), documents, caption.markup());
     }
 
+    /** A phone shows about 35 characters in a line, so the dataset is named only if the title lacks it. */
+    private HtmlText heading(EventData.ReportReady report, Texts texts) {
+        HtmlText text = new HtmlText(texts).text("📊 ").sentence(report.title()).line();
+        String dataset = datasets.title(report.dataset());
+        if (!report.title().contains(dataset)) {
+            text.dataset(dataset).line();
+        }
+        return text.text(
+                report.undated()
+                        ? texts.get("report.undated")
+                        : texts.days(datasets.covered(report.dataset(), report.from(), report.to())));
+    }
+
     /** What the messages about reports call a dataset; external text. */
     public String title(String dataset) {
         return datasets.title(dataset);
+    }
+
+    private static String version(EventData.ReportReady report, Texts texts) {
+        return texts.get("outdated.revision", report.revision());
     }
 
     private static boolean isLaterRevision(EventData.ReportReady report) {
         return report.revision() > 1 && !PeriodCommands.isDraft(report.commandId());
     }
 
-    /** What people call a document, as far as it can be a file's name. A later revision adds its number, as in the outbox. */
+    /** What people call a document, as far as it can be a file's name. A later version adds its number. */
     static String name(EventData.ReportReady report, EventData.Document document, Texts texts) {
         String title = report.fileName()
                 .replaceAll("[\\\\/:*?\"<>|]+", " ")
@@ -136,7 +146,7 @@ public final class ReportDeliveries implements DeliveryReaction {
                 .strip();
         String name = UntrustedText.line(title.isEmpty() ? report.dataset() : title, LONGEST_NAME);
         if (isLaterRevision(report)) {
-            name = texts.said(Message.of("form.revision").with("name", name).with("revision", report.revision()));
+            name = name + ", " + version(report, texts);
         }
         return name + "." + document.kind();
     }

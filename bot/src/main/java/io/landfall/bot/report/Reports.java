@@ -13,6 +13,7 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.totals.report.Outdating;
@@ -41,8 +42,8 @@ public final class Reports implements EventReaction {
         this.histories = histories;
     }
 
-    /** A report, when its documents were complete, and those that are still in the outbox. */
-    public record Made(ReportReady report, Instant at, List<Document> present) {}
+    /** A report, when its documents were complete, those that are still in the outbox, and the days that it is about. */
+    public record Made(ReportReady report, Instant at, List<Document> present, Days days) {}
 
     private record Stored(ReportReady report, Instant at) {}
 
@@ -201,11 +202,13 @@ public final class Reports implements EventReaction {
 
     private Made read(ResultSet row) throws SQLException {
         Stored stored = Json.read(row.getString("body"), Stored.class);
+        ReportReady report = stored.report();
         return new Made(
-                stored.report(),
+                report,
                 stored.at(),
-                stored.report().documents().stream()
+                report.documents().stream()
                         .filter(document -> !gone.contains(document))
-                        .toList());
+                        .toList(),
+                datasets.covered(report.dataset(), report.from(), report.to()));
     }
 }

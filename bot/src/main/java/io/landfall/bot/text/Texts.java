@@ -2,6 +2,9 @@ package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
 import io.landfall.contract.internal.formula.FormulaWords;
+import io.landfall.contract.internal.history.CalendarPeriod;
+import io.landfall.contract.internal.history.CalendarPeriod.Length;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.words.FormulaNotation;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;
@@ -18,6 +21,7 @@ import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What people read on pages, in chats and in mails, in one language. A key {@code area.name} that the bundle
@@ -102,6 +106,16 @@ public final class Texts {
     /** A day in digits. */
     public String day(LocalDate day) {
         return Notation.in(language()).day(day);
+    }
+
+    /** A month, quarter or year by its name, a single day once, and otherwise both ends. */
+    public String days(Days days) {
+        return Stream.of(Length.DAY, Length.MONTH, Length.QUARTER, Length.YEAR)
+                .map(length -> CalendarPeriod.on(length, days.first()))
+                .filter(period -> days.equals(new Days(period.first(), period.last())))
+                .findFirst()
+                .map(period -> said(period.inWords()))
+                .orElseGet(() -> day(days.first()) + " – " + day(days.last()));
     }
 
     public String month(YearMonth month) {

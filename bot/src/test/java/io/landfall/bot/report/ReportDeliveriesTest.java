@@ -14,7 +14,7 @@ class ReportDeliveriesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"1 | en | Run 7.pdf", "2 | en | Run 7, revision 2.pdf", "3 | ru | Run 7, редакция 3.pdf"})
+            value = {"1 | en | Run 7.pdf", "2 | en | Run 7, version 2.pdf", "3 | ru | Run 7, версия 3.pdf"})
     void aLaterRevisionHasAnotherNameThanTheFirst(int revision, String language, String name) {
         EventData.Document document = new EventData.Document("pdf", "rig/a.pdf", 5, "0".repeat(64));
         EventData.ReportReady report = new EventData.ReportReady(

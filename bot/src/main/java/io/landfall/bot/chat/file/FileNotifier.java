@@ -313,8 +313,13 @@ public final class FileNotifier implements EventReaction {
                 datasets.title(dataset),
                 state.sender().map(datasets.senders(dataset)::nameOf),
                 figures.of(transaction, state, texts),
+                state.kept()
+                        .flatMap(kept -> kept.version().facts().span())
+                        .map(span -> datasets.covered(
+                                dataset, span.first().toLocalDate(), span.last().toLocalDate())),
                 state.countingRows() == 0
-                        && earlier(transaction, state.file()).stream().anyMatch(other -> other.countingRows() > 0));
+                        && earlier(transaction, state.file()).stream().anyMatch(other -> other.countingRows() > 0),
+                files.isLaterVersion(transaction, state));
         return FileText.of(state, about, datasets.columnTitles(dataset), eraseAfter, texts);
     }
 }

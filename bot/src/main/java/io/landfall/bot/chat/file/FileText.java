@@ -18,6 +18,7 @@ import io.landfall.bot.text.Wording;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The message of a file: its stage, and in the end its sender, state, period and totals. {@link DetailsText} has the rest. */
@@ -44,8 +44,15 @@ public final class FileText {
      *
      * @param dataset what people call its dataset
      * @param figures period and totals; empty until they are known
+     * @param days those of its rows, by the history
      */
-    record About(String dataset, Optional<String> sender, List<Receipt.Line> figures, boolean earlierCounts) {}
+    record About(
+            String dataset,
+            Optional<String> sender,
+            List<Receipt.Line> figures,
+            Optional<Days> days,
+            boolean earlierCounts,
+            boolean isLaterVersion) {}
 
     /**
      * The message as it should look now.
@@ -87,7 +94,7 @@ public final class FileText {
         }
         if (state.is(FileStatus.COUNTS, FileStatus.AMBER)) {
             writeRows(text.line(), state, titles, texts);
-            writeFigures(text, state, about, texts);
+            writeFigures(text, about, texts);
         }
         writeResult(text, state, texts);
         return new Content.Text(text.markup(), buttons(state, texts), false);
@@ -196,7 +203,7 @@ public final class FileText {
     static Content.Text alert(FileState state, Texts texts) {
         return Content.Text.of(new HtmlText(texts)
                 .text(mark(state) + " ")
-                .say("chat.alert", state.file().name(), state.file().generation())
+                .say("chat.alert", state.file().name())
                 .markup());
     }
 
@@ -263,7 +270,7 @@ public final class FileText {
         run.ifPresent(found -> VerdictText.writeReasons(text, found));
         text.dataset(state.hasNoDataset() ? texts.get("no-dataset") : title(state, about.dataset(), texts));
         about.sender().ifPresent(sender -> text.text(" · ").title(sender));
-        if (state.file().generation() > 1) {
+        if (about.isLaterVersion()) {
             text.text(" · ").say("file.version", state.file().generation());
         }
         if (about.earlierCounts()) {
@@ -308,20 +315,16 @@ public final class FileText {
     }
 
     /** Without published rows, the history still knows the days. */
-    private static void writeFigures(HtmlText text, FileState state, About about, Texts texts) {
+    private static void writeFigures(HtmlText text, About about, Texts texts) {
         about.figures()
                 .forEach(line -> text.title(line.label())
                         .text(": ")
                         .sentence(line.value())
                         .line());
-        state.kept()
-                .flatMap(kept -> kept.version().facts().span())
+        about.days()
                 .filter(any -> about.figures().isEmpty())
-                .map(span -> Stream.of(span.first(), span.last())
-                        .map(time -> texts.day(time.toLocalDate()))
-                        .distinct()
-                        .collect(Collectors.joining(" – ")))
-                .ifPresent(days -> text.say("receipt.period").text(": " + days).line());
+                .ifPresent(days ->
+                        text.say("receipt.period").text(": " + texts.days(days)).line());
     }
 
     /** And what to do about it; the key of a text. */

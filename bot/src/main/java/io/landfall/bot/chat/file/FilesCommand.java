@@ -75,7 +75,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
             text.text(" ").say("files.range", from + 1, from + page.size(), count);
         }
         text.line();
-        page.forEach(state -> write(text.line(), state, texts));
+        page.forEach(state -> write(text.line(), state, files.isLaterVersion(transaction, state), texts));
         List<List<Button>> buttons = new ArrayList<>(proposals(page, texts));
         buttons.addAll(buttons(from, count, texts));
         return new Content.Text(text.markup(), buttons.isEmpty() ? NextStep.day(texts) : buttons, false);
@@ -91,9 +91,9 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         return List.copyOf(byDataset.values());
     }
 
-    private void write(HtmlText text, FileState state, Texts texts) {
+    private void write(HtmlText text, FileState state, boolean isLaterVersion, Texts texts) {
         text.text(FileText.mark(state) + " ").name(state.file().name());
-        if (state.file().generation() > 1) {
+        if (isLaterVersion) {
             text.text(" · ").say("file.version", state.file().generation());
         }
         text.line()

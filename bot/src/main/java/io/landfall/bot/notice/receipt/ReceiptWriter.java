@@ -176,13 +176,10 @@ public final class ReceiptWriter {
 
     public List<Receipt.Line> figures(FileView file, FileTotals sums, Texts texts) {
         List<Receipt.Line> lines = new ArrayList<>();
-        String period = Stream.concat(sums.first().stream(), sums.last().stream())
-                .distinct()
-                .map(texts::day)
-                .collect(Collectors.joining(" – "));
-        if (!period.isEmpty()) {
-            lines.add(new Receipt.Line(texts.get("receipt.period"), period));
-        }
+        sums.first()
+                .flatMap(first ->
+                        sums.last().map(last -> datasets.covered(file.file().dataset(), first, last)))
+                .ifPresent(days -> lines.add(new Receipt.Line(texts.get("receipt.period"), texts.days(days))));
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
         Optional<FixedForm> form = datasets.contract(file.file().dataset())
                 .flatMap(contract -> TotalRules.of(contract).form());

@@ -14,17 +14,20 @@ import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.deletion.Deletion;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.sender.Senders;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The datasets that have a contract, by the newest event that names them. */
 public final class Datasets implements EventReaction {
@@ -203,6 +206,18 @@ public final class Datasets implements EventReaction {
     /** Returns what people call a column, by its name; external text. */
     public UnaryOperator<String> columnTitles(String dataset) {
         return name -> contract(dataset).map(contract -> contract.titleOf(name)).orElse(name);
+    }
+
+    /** The days that rows with these dates are about. A fixed form has the last day of its months as its date. */
+    public Days covered(String dataset, LocalDate first, LocalDate last) {
+        boolean areMonthEnds = Stream.of(first, last).allMatch(day -> day.getDayOfMonth() == day.lengthOfMonth());
+        return new Days(
+                contract(dataset)
+                        .flatMap(contract -> contract.overview().summaries().form())
+                        .filter(any -> areMonthEnds)
+                        .map(form -> form.firstDay(first))
+                        .orElse(first),
+                last);
     }
 
     public Optional<Dataset> named(String name) {

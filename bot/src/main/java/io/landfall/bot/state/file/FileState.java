@@ -261,6 +261,14 @@ public record FileState(
                 .orElse("");
     }
 
+    /** Whether another generation is known to have other bytes. */
+    boolean differsFrom(FileState other) {
+        if (!content().isEmpty() && !other.content().isEmpty()) {
+            return !content().equals(other.content());
+        }
+        return length().isPresent() && other.length().isPresent() && !length().equals(other.length());
+    }
+
     /** Whether a person answered that it shall not be read. */
     public boolean isRefused() {
         return failedAs(FailureKind.REFUSED);

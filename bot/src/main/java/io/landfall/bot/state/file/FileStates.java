@@ -64,6 +64,14 @@ public final class FileStates {
         return transaction.query("select body from landed_file where file_id = ?", FileStates::read, fileId);
     }
 
+    /** Whether its file had another content before. An answer also begins a generation, which is no new version to people. */
+    public boolean isLaterVersion(Transaction transaction, FileState state) {
+        FileRef file = state.file();
+        return file.generation() > 1
+                && generations(transaction, file.fileId()).stream()
+                        .anyMatch(other -> other.file().generation() < file.generation() && other.differsFrom(state));
+    }
+
     /** The files that wait, and the newest of those that did: a file that is moved back has no new event. */
     public List<FileState> waitingOrJustEnded(Transaction transaction) {
         return transaction.query(

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FileTextTest {
-    private static final FileText.About ABOUT = new FileText.About("climate-daily", Optional.empty(), List.of(), false);
+    private static final FileText.About ABOUT =
+            new FileText.About("climate-daily", Optional.empty(), List.of(), Optional.empty(), false, false);
     private static final FileRef FILE = TestEvents.file("weather.csv");
 
     @Test
@@ -242,13 +243,6 @@ class FileTextTest {
                         🗄 Archive: archive/weather.csv""");
         assertThat(text(List.of(TestEvents.sealed(FILE), TestEvents.cleared(FILE, "deleted", "deleted"))))
                 .endsWith("🗑 Deletion from the inbox: deleted");
-    }
-
-    @Test
-    void saysWhichVersionOfAChangedFileItIs() {
-        FileRef second = new FileRef(FILE.dataset(), FILE.fileId(), 2, FILE.name());
-
-        assertThat(text(List.of(TestEvents.arrived(second)))).contains("· version 2");
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ public enum MarkWord {
     REMARKS(
             "remarks",
             "примечания",
-            "What is missing or in doubt, and what a revision changed. Not for a header, footer or note."),
+            "What is missing or in doubt, and what a version changed. Not for a header, footer or note."),
     ROW_NUMBER("row number", "номер строки", "The number of a repeated row, from 1."),
     LIMIT_QUANTITY("limit quantity", "предел величина", "The channel of a limit, with its unit."),
     LIMIT_REQUIREMENT("limit requirement", "предел требование", "The bounds and the phase of a limit."),
