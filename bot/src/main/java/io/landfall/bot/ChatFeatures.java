@@ -29,6 +29,7 @@ import io.landfall.bot.notice.mount.Mounts;
 import io.landfall.bot.notice.service.Services;
 import io.landfall.bot.question.AnswerButton;
 import io.landfall.bot.question.QuestionsCommand;
+import io.landfall.bot.report.DraftButton;
 import io.landfall.bot.report.ReportCommand;
 import io.landfall.bot.status.BotStatusCommand;
 import io.landfall.bot.text.Texts;
@@ -117,6 +118,7 @@ final class ChatFeatures {
                         parts.datasets, parts.periodMessages, parts.heldNotices, parts.pending, parts.messages),
                 new DetailsButton(parts.files, parts.datasets, parts.messages),
                 new FileReportButton(parts.files, parts.reports, parts.deliveries),
+                new DraftButton(parts.datasets, parts.reports, parts.deliveries),
                 FileCommandButton.again(parts.files, parts.pending),
                 FileCommandButton.include(parts.files, parts.pending),
                 FileCommandButton.confirm(parts.files, parts.pending),

@@ -2,7 +2,9 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Closing;
@@ -11,13 +13,16 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.totals.report.PeriodCommands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -102,8 +107,9 @@ class QuietChatTest {
                 .build();
         files.arrive(asked, Place.Outcome.ASKS, "");
         chat();
-        files.stored(
-                files.entry("a.csv", "North", 20).content(asked.raw(), asked.sha256()).build());
+        files.stored(files.entry("a.csv", "North", 20)
+                .content(asked.raw(), asked.sha256())
+                .build());
         assertThat(chat() + say("/files")).contains("20 rows count").doesNotContain("· version");
 
         files.stored("a.csv", "North", 21);
@@ -113,11 +119,64 @@ class QuietChatTest {
     @Test
     void namesTheMonthOfAForm(@TempDir Path other) throws Exception {
         offices.close();
-        open(other, Offices.CONTRACT.replace("      - {name: amount", "      - {name: item, logicalType: string}\n      - {name: amount")
-                + "  - {property: landfall.fixedForm, value: {by: [item], months: 1}}\n");
+        open(
+                other,
+                Offices.CONTRACT.replace(
+                                "      - {name: amount",
+                                "      - {name: item, logicalType: string}\n      - {name: amount")
+                        + "  - {property: landfall.fixedForm, value: {by: [item], months: 1}}\n");
         offices.sql("alter table landfall.climate_daily add item text default 'Wages'");
         offices.store("a.csv", "North", "2026-02-28", 1, 250.5);
         assertThat(chat()).contains("Period: February 2026");
+    }
+
+    @Test
+    void sendsTheFirstDraftOfAPeriodAndOffersTheNewestOfTheOthersOnceADay() throws Exception {
+        assertThat(report("1", 1)).contains("1.pdf");
+        assertThat(caption()).endsWith(": totals\nFebruary 2026 · draft\nTo close the period: /totals");
+        assertThat(report("2", 2))
+                .contains("February 2026 · the draft has changed")
+                .doesNotContain(".pdf");
+        assertThat(report("3", 3)).isEmpty();
+
+        String newest = button("draft-report:");
+        assertThat(press(newest)).contains("3.pdf").doesNotContain("2.pdf");
+        offices.sql("insert into person values (7, 'Limited', 'SENDER', 'climate-hourly')");
+        offices.lone.receive(TestUpdates.press(++updates, 7, 1, newest));
+        assertThat(chat()).doesNotContain(".pdf");
+
+        offices.lone.clock.pass(Duration.ofDays(1));
+        assertThat(report("4", 4)).contains("the draft has changed");
+        assertThat(report(PeriodCommands.CLOSED + "5", 2)).contains("Totals, version 2.pdf");
+        assertThat(caption()).endsWith(": totals\nFebruary 2026 · 🔒 version 2");
+    }
+
+    private String caption() {
+        return parts.database
+                .inTransaction(transaction -> transaction.first(
+                        "select content from outgoing_message where message_key like 'report:%' order by seq desc",
+                        row -> ((Content.Report) Json.read(row.getString(1), Content.class)).caption()))
+                .orElseThrow();
+    }
+
+    /** What the chat shows of an automatic report of February. */
+    private String report(String ending, int revision) throws Exception {
+        String command = PeriodCommands.prefix(Offices.DATASET, Optional.empty()) + "0123abcd-" + ending;
+        EventData.ReportReady ready = new EventData.ReportReady(
+                "totals-" + command,
+                Offices.DATASET,
+                "table-totals",
+                Optional.empty(),
+                LocalDate.of(2026, 2, 1),
+                LocalDate.of(2026, 2, 28),
+                parts.datasets.title(Offices.DATASET) + ": totals",
+                "Totals",
+                revision,
+                List.of(new EventData.Document("pdf", ending + ".pdf", 5, "0".repeat(64))),
+                Optional.of(command));
+        offices.lone.job.take(
+                StageEvent.of(command, command, StageEvent.REPORT_JOB, offices.lone.clock.instant(), ready));
+        return chat();
     }
 
     @Test

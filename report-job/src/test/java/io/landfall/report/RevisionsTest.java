@@ -177,6 +177,20 @@ class RevisionsTest {
     }
 
     @Test
+    void aClosedPeriodGetsNoVersionThatShowsNothingNewAndItsNumbersHaveNoGap() throws IOException {
+        String closing = PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED;
+        history.close("2026-03");
+        Version late = history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
+        ReportOutcome first = report(1, 0, closing);
+        history.accept("april.csv", 1, "East", "2026-04-01T08:00", "'Jam', 50000, 1");
+        assertThat(report(2, 0, closing)).isEqualTo(first);
+
+        end(late, Decision.Status.LEFT_OUT);
+        assertThat(DocumentTexts.docx(document(report(3, 0, closing))))
+                .contains("Quantity 21", "Report of a closed period, version 2.");
+    }
+
+    @Test
     void aClosedPeriodHasRevisionsAndNamesOfItsOwn() throws IOException {
         String closing = PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED;
         Path first = document(report(1, 0, closing));

@@ -15,6 +15,8 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.totals.report.PeriodCommands;
 import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,9 +68,17 @@ public final class ReportDeliveries implements DeliveryReaction {
         }
     }
 
-    /** Wants a report in a chat that did not ask for it: the file of its form and the PDF, without a workbook of a Word file's tables. */
+    /**
+     * Wants a report in a chat that did not ask for it: the file of its form and the PDF, without a workbook of a Word file's tables.
+     * Each file of an open period makes a draft, so those after the first are only offered.
+     */
     public void announce(Transaction transaction, EventData.ReportReady report, long chatId, Optional<String> replyTo) {
         if (report.documents().isEmpty()) {
+            return;
+        }
+        Optional<String> openPeriod = PeriodCommands.openPeriod(report.commandId());
+        if (openPeriod.isPresent() && report.revision() > 1) {
+            offer(transaction, report, openPeriod.get(), chatId);
             return;
         }
         Content content = content(report, messages.texts(transaction, chatId));
@@ -83,6 +93,23 @@ public final class ReportDeliveries implements DeliveryReaction {
         messages.put(
                 transaction,
                 new MessageRequest("report:" + report.reportId() + ":" + chatId, chatId, content, replyTo));
+    }
+
+    /** The drafts of one day share a silent note, whose button brings the newest. */
+    private void offer(Transaction transaction, EventData.ReportReady draft, String openPeriod, long chatId) {
+        Texts texts = messages.texts(transaction, chatId);
+        messages.put(
+                transaction,
+                "draft-report:" + openPeriod + ":" + LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC) + ":"
+                        + chatId,
+                chatId,
+                new Content.Text(
+                        heading(draft, texts)
+                                .text(" · ")
+                                .say("day.draft.changed")
+                                .markup(),
+                        List.of(List.of(DraftButton.of(draft.dataset(), openPeriod, texts))),
+                        true));
     }
 
     /** The documents with the title of the report; their places if all are too large to be sent. */

@@ -196,6 +196,15 @@ public final class Reports implements EventReaction {
                                 .thenComparing(Made::at))));
     }
 
+    /** The newest one of several files whose command has an id that begins so. */
+    public Optional<Made> newestOf(Transaction transaction, String dataset, String commandPrefix) {
+        return transaction.first(
+                "select body from report where dataset = ? and file_id = '' and strpos(body, ?) > 0 order by made_at desc limit 1",
+                this::read,
+                dataset,
+                commandPrefix);
+    }
+
     public Optional<Made> find(Transaction transaction, String reportId) {
         return transaction.first("select body from report where report_id = ?", this::read, reportId);
     }

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -94,24 +95,62 @@ final class PeriodRevisions {
         this.followsRun = request.isOfOneFile() && request.command().orElse("").startsWith(FormSchedule.COMMAND_PREFIX);
     }
 
-    /** The id of the last automatic report if no row of some days has changed since. */
+    /** The id of the last draft, or of the last report of a closed period, if the requested one would show nothing new in some days. */
     Optional<String> current(History history, Days days) throws IOException {
+        return isClosed ? currentOfClosed(history, days) : currentDraft(history, days);
+    }
+
+    private Optional<String> currentDraft(History history, Days days) throws IOException {
         long shown = listed().filter(Listed::isAutomatic)
                 .mapToLong(Listed::change)
                 .max()
                 .orElse(0);
-        if (shown == 0 || shown > history.state().number()) {
+        return shown > 0 && noneSince(history, shown, change -> movesRows(change, days))
+                ? at(shown).flatMap(Revision::reportId)
+                : Optional.empty();
+    }
+
+    /** The report also names the files that wait, so a refusal is news although it moves no row. */
+    private Optional<String> currentOfClosed(History history, Days days) throws IOException {
+        Optional<Listed> last = lastClosed();
+        if (last.isEmpty()
+                || closed(history, days)
+                        .filter(period -> period.revised() <= last.get().change())
+                        .isEmpty()) {
             return Optional.empty();
         }
+        Predicate<Change> isNews = change -> movesRows(change, days)
+                || change.versions().stream()
+                        .anyMatch(version -> days.mayHave(version.facts().span()));
+        return noneSince(history, last.get().change(), isNews)
+                ? read(last.get()).flatMap(Revision::reportId)
+                : Optional.empty();
+    }
+
+    private Optional<Listed> lastClosed() throws IOException {
+        return listed().filter(Listed::isClosed)
+                .max(Comparator.comparingInt(Listed::number).thenComparingLong(Listed::change));
+    }
+
+    /** False also if a change can't be read. */
+    private static boolean noneSince(History history, long shown, Predicate<Change> isNews) throws IOException {
         for (long number = history.state().number(); number > shown; number--) {
-            Optional<Change> change = history.change(number);
-            if (change.isEmpty()
-                    || change.get().effect().slices().stream()
-                            .anyMatch(slice -> slice.span().isEmpty() || days.mayHave(slice.span()))) {
-                return Optional.empty();
+            if (history.change(number).filter(isNews.negate()).isEmpty()) {
+                return false;
             }
         }
-        return at(shown).flatMap(Revision::reportId);
+        return shown <= history.state().number();
+    }
+
+    private static boolean movesRows(Change change, Days days) {
+        return change.effect().slices().stream().anyMatch(slice -> days.mayHave(slice.span()));
+    }
+
+    private static Optional<ClosedPeriod> closed(History history, Days days) {
+        return history.state().closed().stream()
+                .filter(closed -> days.equals(
+                        new Days(closed.period().first(), closed.period().last())))
+                .findFirst();
     }
 
     /**
@@ -144,12 +183,7 @@ final class PeriodRevisions {
 
     /** The first one since the period was closed. A period that is closed again has none yet, and takes the last one. */
     private static Listed signed(History history, Days days, List<Listed> newestFirst) throws IOException {
-        Instant closing = history.state().closed().stream()
-                .filter(closed -> days.equals(
-                        new Days(closed.period().first(), closed.period().last())))
-                .map(ClosedPeriod::at)
-                .findFirst()
-                .orElse(Instant.MIN);
+        Instant closing = closed(history, days).map(ClosedPeriod::at).orElse(Instant.MIN);
         Listed signed = newestFirst.get(0);
         for (Listed known : newestFirst) {
             if (history.change(known.change())
@@ -188,8 +222,13 @@ final class PeriodRevisions {
             int last = listed().filter(Listed::isAutomatic).map(Listed::number).reduce(0, Math::max);
             return Math.min(revision, last + 1);
         }
+        if (isClosed) { // nor do those that an earlier report covered
+            return lastClosed()
+                    .map(last -> Math.min(revision, last.number() + 1))
+                    .orElse(revision);
+        }
         int number = revision;
-        while (!isAutomatic && !isClosed && isTaken(change, number)) {
+        while (!isAutomatic && isTaken(change, number)) {
             number++;
         }
         return number;

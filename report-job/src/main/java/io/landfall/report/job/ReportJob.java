@@ -327,7 +327,7 @@ public final class ReportJob implements AutoCloseable {
         Optional<ReportRecord> own = outbox.find(request.dataset(), ending(request, reportId), reportId)
                 .filter(made -> made.report().commandId().equals(request.command()));
         Optional<String> period = PeriodCommands.openPeriod(request.command());
-        if (own.isPresent() || period.isEmpty()) {
+        if (own.isPresent() || (period.isEmpty() && !PeriodCommands.isOfClosedPeriod(request.command()))) {
             return own;
         }
         Days days = Days.of(request.extent().from(), request.extent().to());

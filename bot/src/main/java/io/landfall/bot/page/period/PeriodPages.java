@@ -144,12 +144,9 @@ public final class PeriodPages implements WebFeature {
         CalendarPeriod period = view.period();
         boolean isClosed =
                 view.closed().filter(each -> each.period().equals(period)).isPresent();
-        return transaction
-                .first(
-                        "select report_id from report where dataset = ? and file_id = '' and strpos(body, ?) > 0 order by made_at desc",
-                        row -> row.getString(1),
-                        contract.dataset(),
-                        PeriodReports.commandPrefix(contract, period) + (isClosed ? PeriodCommands.CLOSED : ""))
-                .flatMap(id -> reports.find(transaction, id));
+        return reports.newestOf(
+                transaction,
+                contract.dataset(),
+                PeriodReports.commandPrefix(contract, period) + (isClosed ? PeriodCommands.CLOSED : ""));
     }
 }
