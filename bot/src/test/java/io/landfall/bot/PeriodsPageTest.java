@@ -103,7 +103,7 @@ class PeriodsPageTest {
     @Test
     void namesAnAdminOfTheSettingsWhoHasWrittenInTheChat() throws Exception {
         offices.lone.receive(TestUpdates.message(1, "\"text\": \"/help\""));
-        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "telegram:1001", 1, 0, Optional.empty()));
+        files.history.close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "telegram:1001", 1, 0, Optional.empty()));
         assertThat(words("?period=2026-02")).contains("is closed, by A ").doesNotContain("telegram:");
 
         end();
