@@ -73,17 +73,8 @@ class FormsInTheChatTest {
                         List.of("a"), List.of(Message.of("lines.new").with("lines", "ученики")), false),
                 new EnumMap<>(Map.of(LineChanges.Way.ADD, added, LineChanges.Way.OWN, added)),
                 LineChanges.Way.OWN);
-        List<List<String>> rows = List.of(List.of("70.00", "Staff"), List.of("120.5000", "All"));
-        new LinkedOffices(offices)
-                .asks(
-                        "North/a.csv",
-                        "North",
-                        question.withChoices(question.choices().stream()
-                                .map(choice -> new Question.Choice(
-                                        choice.value(), choice.label(), List.of("Amount", "item"), rows))
-                                .toList()));
 
-        Content.Text asked = message("question:");
+        Content.Text asked = previewed(question);
 
         assertThat(asked.html())
                 .contains("Amount (All) в этом файле: <b>120,50</b>", "саму форму не менять", "«Всегда так» – тот же")
@@ -95,6 +86,29 @@ class FormsInTheChatTest {
                         "3. Учесть, форму не менять",
                         "3. Всегда так",
                         "4. Не учитывать этот файл");
+    }
+
+    @Test
+    void aFileThatHasALineTwiceShowsNoFigureOfItsFirstRows() throws Exception {
+        Message twice = Message.of("lines.twice").with("lines", "All");
+
+        assertThat(previewed(LineQuestions.formLines(List.of("a"), List.of(twice), true))
+                        .html())
+                .contains("All")
+                .doesNotContain("120,5");
+    }
+
+    private Content.Text previewed(Question question) throws Exception {
+        List<List<String>> rows = List.of(List.of("70.00", "Staff"), List.of("120.5000", "All"));
+        new LinkedOffices(offices)
+                .asks(
+                        "North/a.csv",
+                        "North",
+                        question.withChoices(question.choices().stream()
+                                .map(choice -> new Question.Choice(
+                                        choice.value(), choice.label(), List.of("Amount", "item"), rows))
+                                .toList()));
+        return message("question:");
     }
 
     @Test
@@ -111,8 +125,45 @@ class FormsInTheChatTest {
                 List.of(
                         new Effect.Difference("amount", "Amount", "Staff", new BigDecimal("33")),
                         new Effect.Difference("amount", "Amount", "All", new BigDecimal("50"))))));
+        holdLateFile(first, effect, effect);
+
+        assertThat(followed())
+                .containsOnlyOnce("2 строки добавлены, Amount (All) +50")
+                .containsPattern("Итог за февраль 2026: 600(,0+)? → <b>650")
+                .doesNotContain("Staff");
+
+        offices.publish(files.stored("east.csv", Offices.EAST, 1).stored().file(), Offices.EAST, "2026-02-11", 1, 100);
+        assertThat(followed()).containsPattern("700(,0+)? → <b>750");
+    }
+
+    @Test
+    void aLateFileWithRowsOfAnOpenMonthNamesItsEffectOnTheClosedOne() throws Exception {
+        Effect.Slice february = oneRow("2026-02", "20");
+
+        holdLateFile(
+                files.stored("north.csv", "North", 1),
+                new Effect(List.of(february)),
+                new Effect(List.of(february, oneRow("2026-03", "900"))));
+
+        assertThat(followed())
+                .containsSubsequence("февраль 2026: ", "Amount (All) +20", "Amount (All) +920")
+                .doesNotContain("Итог за");
+    }
+
+    private static Effect.Slice oneRow(String month, String amount) {
+        return new Effect.Slice(
+                "Юг",
+                month,
+                Optional.empty(),
+                1,
+                0,
+                0,
+                List.of(new Effect.Difference("amount", "Amount", "All", new BigDecimal(amount))));
+    }
+
+    private void holdLateFile(Version first, Effect inFebruary, Effect effect) throws Exception {
         Message moves = Closing.Move.inWords(
-                List.of(new Closing.Move(CalendarPeriod.parse("2026-02").orElseThrow(), effect)));
+                List.of(new Closing.Move(CalendarPeriod.parse("2026-02").orElseThrow(), inFebruary)));
         Version late = files.waiting("south.csv", "Юг", first);
         Decision held = late.decision()
                 .doubting(Optional.of(new Doubt(
@@ -125,14 +176,6 @@ class FormsInTheChatTest {
                                 new Doubt.Option(Doubt.Answer.STORE, effect),
                                 new Doubt.Option(Doubt.Answer.REFUSE, Effect.NONE)))));
         files.change(late.with(held));
-
-        assertThat(followed())
-                .containsOnlyOnce("2 строки добавлены, Amount (All) +50")
-                .containsPattern("Итог за февраль 2026: 600(,0+)? → <b>650")
-                .doesNotContain("Staff");
-
-        offices.publish(files.stored("east.csv", Offices.EAST, 1).stored().file(), Offices.EAST, "2026-02-11", 1, 100);
-        assertThat(followed()).containsPattern("700(,0+)? → <b>750");
     }
 
     private String followed() throws Exception {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message of a question, for the screen of a phone: what each answer does, and a short button for it.
@@ -78,18 +79,35 @@ record QuestionText(ShownQuestion asked, Optional<QuestionTotals> totals, Texts 
         return text;
     }
 
-    /** The answer has the effect on a single closed period, so the question only names that period. */
+    /** The question only names a closed period if an answer shows the same effect. That of a file with further periods differs. */
     private Message sentence() {
         return Wording.changed(
                 asked.question().text(),
                 part -> part.values().get("moves") instanceof Message move
                                 && move.code().equals("closing.move")
+                                && isInAnAnswer(move.values().get("effect"))
                         ? part.with("moves", move.values().get("period"))
                         : part);
     }
 
+    private boolean isInAnAnswer(@Nullable Object effect) {
+        return asked.first().doubt().stream()
+                .flatMap(doubt -> doubt.options().stream())
+                .anyMatch(option -> option.inWords().equals(effect));
+    }
+
+    /** Lines that a file has more than once are added together, and a preview has only the first. */
+    private boolean hasEachLineOnce() {
+        if (!(asked.question().text().values().get("differences") instanceof Message differences)) {
+            return false;
+        }
+        List<?> each = differences.values().get("messages") instanceof List<?> parts ? parts : List.of(differences);
+        return each.stream()
+                .allMatch(part -> part instanceof Message one && !one.code().equals("lines.twice"));
+    }
+
     private void writeHeadline(HtmlText text) {
-        totals.filter(any -> isAboutLines() && asked.count() == 1)
+        totals.filter(any -> isAboutLines() && asked.count() == 1 && hasEachLineOnce())
                 .flatMap(known -> choices().stream()
                         .flatMap(choice -> known.headlineIn(choice).stream())
                         .findFirst())
@@ -121,7 +139,7 @@ record QuestionText(ShownQuestion asked, Optional<QuestionTotals> totals, Texts 
                 .flatMap(chosen -> totals.flatMap(known -> known.after(chosen.effect())))
                 .ifPresent(total -> text.say(
                                 "question.total",
-                                texts.said(total.month().inWords()),
+                                texts.days(total.days()),
                                 texts.number(total.now()),
                                 texts.number(total.then()))
                         .line());

@@ -2,22 +2,26 @@ package io.landfall.bot.question;
 
 import io.landfall.bot.state.totals.KeptTotals;
 import io.landfall.bot.state.totals.SenderTotals;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.Question;
 import java.math.BigDecimal;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What the answers to a question mean for the main total of a dataset, the one that {@code /totals} shows. */
 record QuestionTotals(TotalRules rules, KeptTotals kept) {
-    /** The total of a month before and after an answer. */
-    record Outlook(CalendarPeriod month, BigDecimal now, BigDecimal then) {}
+    /** The total of a month, or of the months of one form, before and after an answer. */
+    record Outlook(Days days, BigDecimal now, BigDecimal then) {}
 
     /** A number with the titles of its column and its line. */
     record Figure(String title, BigDecimal value) {}
@@ -60,10 +64,16 @@ record QuestionTotals(TotalRules rules, KeptTotals kept) {
         Effect.Difference difference = main.getFirst();
         KeptTotals.Known known = kept.of(rules.contract(), rules.total());
         return CalendarPeriod.parse(months.getFirst())
-                .flatMap(month -> known.totals()
+                .map(this::reportedIn)
+                .flatMap(days -> known.totals()
                         .filter(any -> !known.isBehind() && known.failure().isEmpty())
-                        .flatMap(totals -> total(totals, difference.unit(), month))
-                        .map(now -> new Outlook(month, now, now.add(difference.amount()))));
+                        .flatMap(totals -> total(totals, difference.unit(), days))
+                        .map(now -> new Outlook(days, now, now.add(difference.amount()))));
+    }
+
+    /** The rows of a quarter's form are dated in its last month. */
+    private Days reportedIn(CalendarPeriod month) {
+        return new Days(rules.form().map(form -> form.firstDay(month.first())).orElse(month.first()), month.last());
     }
 
     private boolean isPlainSum(Effect.Difference difference) {
@@ -71,11 +81,12 @@ record QuestionTotals(TotalRules rules, KeptTotals kept) {
         return !measure.isYearToDate() && rules.overTime(measure, difference.unit()) == Measure.Summary.SUM;
     }
 
-    private Optional<BigDecimal> total(SenderTotals totals, String unit, CalendarPeriod month) {
+    private Optional<BigDecimal> total(SenderTotals totals, String unit, Days days) {
         String shown = totals.summed().unit(Optional.empty());
         boolean isSameUnit =
                 rules.form().isPresent() ? FixedForm.key(shown).equals(FixedForm.key(unit)) : shown.equals(unit);
-        return totals.within(shown, Optional.empty(), month.span())
+        Span span = new Span(days.first().atStartOfDay(), days.last().atTime(LocalTime.MAX));
+        return totals.within(shown, Optional.empty(), span)
                 .filter(any -> isSameUnit && totals.summed().hasSums())
                 .flatMap(totals.summed()::figure);
     }
@@ -83,7 +94,7 @@ record QuestionTotals(TotalRules rules, KeptTotals kept) {
     /** The headline of a form, if it is among the first rows that an answer would store. */
     Optional<Figure> headlineIn(Question.Choice choice) {
         Optional<String> line = rules.form().flatMap(FixedForm::headlineLine);
-        if (line.isEmpty() || rules.total().isEmpty()) {
+        if (line.isEmpty() || rules.total().filter(this::countsAsPreviewed).isEmpty()) {
             return Optional.empty();
         }
         String column = rules.total().orElseThrow();
@@ -94,6 +105,15 @@ record QuestionTotals(TotalRules rules, KeptTotals kept) {
                 .map(cell -> new BigDecimal(cell.replaceFirst("(\\.\\d\\d\\d*?)0+$", "$1")))
                 .map(value -> new Figure(rules.contract().titleOf(column) + " (" + line.get() + ")", value))
                 .findFirst();
+    }
+
+    /** A preview has the rows before steps, signs and SQL. With a column for each period, it has only the first periods. */
+    private boolean countsAsPreviewed(String column) {
+        DatasetContract contract = rules.contract();
+        return contract.preprocess().isEmpty()
+                && contract.sql().isEmpty()
+                && contract.reading().unpivot().isEmpty()
+                && !contract.get(ContractKeys.SIGN).containsKey(column);
     }
 
     private String lineOf(Question.Choice choice, List<String> row) {
