@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.store.ContractStore;
@@ -96,8 +97,8 @@ final class PeriodRevisions {
     }
 
     /** The id of the last draft, or of the last report of a closed period, if the requested one would show nothing new in some days. */
-    Optional<String> current(History history, Days days) throws IOException {
-        return isClosed ? currentOfClosed(history, days) : currentDraft(history, days);
+    Optional<String> current(History history, TotalRules rules, Days days) throws IOException {
+        return isClosed ? currentOfClosed(history, rules, days) : currentDraft(history, days);
     }
 
     private Optional<String> currentDraft(History history, Days days) throws IOException {
@@ -111,7 +112,7 @@ final class PeriodRevisions {
     }
 
     /** The report also names the files that wait, so a refusal is news although it moves no row. */
-    private Optional<String> currentOfClosed(History history, Days days) throws IOException {
+    private Optional<String> currentOfClosed(History history, TotalRules rules, Days days) throws IOException {
         Optional<Listed> last = lastClosed();
         if (last.isEmpty()
                 || closed(history, days)
@@ -119,9 +120,8 @@ final class PeriodRevisions {
                         .isEmpty()) {
             return Optional.empty();
         }
-        Predicate<Change> isNews = change -> movesRows(change, days)
-                || change.versions().stream()
-                        .anyMatch(version -> days.mayHave(version.facts().span()));
+        Predicate<Change> isNews = change ->
+                movesRows(change, days) || change.versions().stream().anyMatch(version -> rules.touches(version, days));
         return noneSince(history, last.get().change(), isNews)
                 ? read(last.get()).flatMap(Revision::reportId)
                 : Optional.empty();

@@ -13,6 +13,7 @@ import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
@@ -323,7 +324,7 @@ public final class ReportJob implements AutoCloseable {
     }
 
     /** A report reads the newest rows, so it may show the changes for which the next one of its period is asked. */
-    private Optional<ReportRecord> existing(ReportScope request, String reportId, String form) throws IOException {
+    private Optional<ReportRecord> existing(ReportScope request, String reportId, Basis basis) throws IOException {
         Optional<ReportRecord> own = outbox.find(request.dataset(), ending(request, reportId), reportId)
                 .filter(made -> made.report().commandId().equals(request.command()));
         Optional<String> period = PeriodCommands.openPeriod(request.command());
@@ -332,7 +333,8 @@ public final class ReportJob implements AutoCloseable {
         }
         Days days = Days.of(request.extent().from(), request.extent().to());
         Optional<String> last = followed(request.dataset())
-                .read(history -> revisions(request, form).current(history, days));
+                .read(history ->
+                        revisions(request, basis.form()).current(history, TotalRules.of(basis.contract()), days));
         return last.isEmpty()
                 ? Optional.empty()
                 : outbox.find(request.dataset(), ending(request, last.get()), last.get())
@@ -345,7 +347,7 @@ public final class ReportJob implements AutoCloseable {
             throws IOException {
         DatasetContract contract = basis.contract();
         String ending = ending(request, reportId);
-        Optional<ReportRecord> made = existing(request, reportId, basis.form());
+        Optional<ReportRecord> made = existing(request, reportId, basis);
         if (made.isPresent()) {
             return new Ready(made.get().report(), made.get().madeAt());
         }
