@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,25 @@ class CombineChecksTest {
                 .satisfiesExactly(
                         lines -> assertThat(lines.asText()).contains("--yes left out 1 line with 99.00"),
                         total -> assertThat(total.asText()).contains("do not add up"));
+    }
+
+    @Test
+    void warnsOfASecondHeaderThatHasTheAmountsInAnotherColumn() throws IOException {
+        String first = IntStream.range(0, 300)
+                .mapToObj(row -> "%d.03.2026;чай;%d;%d,25\n".formatted(13 + row % 15, 1 + row % 7, 3 + row * 37 % 500))
+                .collect(Collectors.joining("", "Дата;Товар;Штук;Сумма\n", ""));
+        String second = "Дата;Описание;Сумма;Остаток\n28.03.2026;рожь;310;4\n28.03.2026;овёс;125;6\n";
+        Files.writeString(
+                Files.createDirectory(root.resolve("in")).resolve("march.csv"),
+                first + second,
+                Charset.forName("windows-1251"));
+
+        JsonNode result =
+                new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--sum", "Сумма", "--yes", "--json"));
+
+        assertThat(result.get("warnings"))
+                .anySatisfy(warning -> assertThat(warning.asText())
+                        .contains("from line 302 on, the figures of 'Сумма' seem to be in another column"));
     }
 
     private void writeTargets() throws IOException {

@@ -30,13 +30,15 @@ public record Finding(Kind kind, int entry, String sheet, List<Long> lines, Mess
         FOREIGN,
         /** A stored value is not in its line. */
         INVENTED,
+        /** From some row on, the amounts are in another column. */
+        MOVED,
         /** Day and month seem to be swapped in some dates. */
         DATES;
 
         /** The released name under which it is reported. */
         public Check.Kind check() {
             return switch (this) {
-                case LOST_ROWS, LOST, INVENTED -> Check.Kind.NOTHING_LEFT_BEHIND;
+                case LOST_ROWS, LOST, INVENTED, MOVED -> Check.Kind.NOTHING_LEFT_BEHIND;
                 case OWN_TOTAL -> Check.Kind.OWN_TOTAL;
                 case TWICE, FOREIGN -> Check.Kind.NO_SUMS_AMONG_ROWS;
                 case DATES -> Check.Kind.DATE_AND_SENDER;

@@ -57,6 +57,7 @@ public record RowTally(
         if (columns.mayHaveSums()) {
             twice(without(new Twice(rows, fields, rowsOfTable).find(), isDecided))
                     .ifPresent(faults::add);
+            MovedAmounts.in(rows, fields).ifPresent(faults::add);
         }
         List<Long> foreign = without(ForeignRows.in(rows, fields, rowsBefore == 0), isDecided);
         if (!foreign.isEmpty()) {

@@ -31,6 +31,11 @@ public interface Rows {
     /** The stored text of a field. Empty if it is missing, or of another type. */
     String text(int row, int field);
 
+    /** What the file has in a field of a rejected row. Empty if that is not known. */
+    default String rejectedCell(int row, int field) {
+        return "";
+    }
+
     /** The stored rows that have just this text in a field. */
     default IntStream rowsWith(int field, String text) {
         return IntStream.range(0, size()).filter(row -> text(row, field).equals(text));

@@ -207,7 +207,20 @@ final class TableAudit {
         findStrayFigures(around);
         findUnreadColumns(around);
         findStoredDifference();
+        findMovedAmounts();
         new OwnTotal(this, sums, hasUnreadable).check();
+    }
+
+    /** A second header may be left out as a remark, while the rows below it are stored under the first. */
+    private void findMovedAmounts() {
+        if (!table.columns().mayHaveSums() || faults.stream().anyMatch(fault -> fault.kind() == Finding.Kind.MOVED)) {
+            return;
+        }
+        lines.stream()
+                .filter(line -> line.place > 0 && rows.isRow(line.row.line() + 1))
+                .flatMap(line -> MovedAmounts.below(line.row, fields).stream())
+                .findFirst()
+                .ifPresent(faults::add);
     }
 
     /** The last row may be a balance: another row less a sum that is left out, in each of several columns. */

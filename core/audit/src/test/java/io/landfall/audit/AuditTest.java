@@ -253,6 +253,25 @@ debts|9870|8760|7650
     }
 
     @Test
+    void namesTheLineFromWhichAmountsAreInAColumnOfWords() throws IOException {
+        String first = "Name|Kind|Amount#\na|oil|17.35\nb|rye|410.2\nc|oil|97.13\nd|tea|13.38\ne|rye|6.06\n";
+
+        assertThat(faults(first + "f|71.5|\ng|208.19|\nh|3.4|\ni|55|")).containsExactly("MOVED [7]");
+        assertThat(faults(first + "f|tea|\ng|rye|\nh|oil|\ni|tea|")).isEmpty();
+        assertThat(faults(first.replace("tea", "404") + "f|71|\ng|208|\nh|3|\ni|55|"))
+                .isEmpty();
+    }
+
+    @Test
+    void namesASecondHeaderThatIsLeftOutUnlessItRepeatsTheFirst() throws IOException {
+        String first = "Name|Pieces#|Amount#\na|3|17.35\nb|8|410.2\nc|2|97.13\n";
+
+        assertThat(faults(first + "-Name|Amount|Pieces left\nd|71.5|4\ne|208.19|9"))
+                .containsExactly("MOVED [5]");
+        assertThat(faults(first + "-Name|Pieces|Amount\nd|4|71.5\ne|9|208.19")).isEmpty();
+    }
+
+    @Test
     void namesAColumnOfFiguresWithoutAHeader() throws IOException {
         assertThat(faults("Name|Amount#|\na|17.35|4\nb|41.25|9\nc|97.13|6")).containsExactly("LOST []");
     }

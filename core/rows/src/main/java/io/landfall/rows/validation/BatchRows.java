@@ -127,6 +127,15 @@ public final class BatchRows implements Rows {
                 : "";
     }
 
+    @Override
+    public String rejectedCell(int row, int field) {
+        int column = columnOfField[field];
+        int at = row * perLine + offsets[field];
+        return column < 0 || field >= batch.fieldCount(at) || batch.isMalformed(at)
+                ? ""
+                : UnstoredAmounts.text(batch, column, at);
+    }
+
     /** Compares bytes, so that other rows cost no string. */
     @Override
     public IntStream rowsWith(int field, String text) {

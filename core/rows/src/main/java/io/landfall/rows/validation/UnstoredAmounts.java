@@ -147,7 +147,8 @@ final class UnstoredAmounts {
                 : 0;
     }
 
-    private static String text(SliceBatch batch, int column, int row) {
+    /** A field as its file has it. */
+    static String text(SliceBatch batch, int column, int row) {
         Charset charset = Charset.forName(batch.context().dialect().charset());
         return new String(batch.data(), batch.start(column, row), batch.length(column, row), charset);
     }
