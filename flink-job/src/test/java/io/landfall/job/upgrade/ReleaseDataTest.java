@@ -57,17 +57,20 @@ class ReleaseDataTest {
     private static final Path FIXTURES = Path.of("../testing/system/src/test/releases");
 
     /** The column that is compared, by dataset. */
-    private static final Map<String, String> COLUMNS = Map.of(
-            "sales", "amount",
-            "stock", "pieces",
-            "wells", "total",
-            "weather", "warmest",
-            "orders", "amount",
-            "invoices", "amount",
-            "tills", "amount",
-            "costs", "actual",
-            "parcels", "fee",
-            "valves", "pressure");
+    private static final Map<String, String> COLUMNS = Map.ofEntries(
+            Map.entry("sales", "amount"),
+            Map.entry("stock", "pieces"),
+            Map.entry("wells", "total"),
+            Map.entry("weather", "warmest"),
+            Map.entry("orders", "amount"),
+            Map.entry("invoices", "amount"),
+            Map.entry("tills", "amount"),
+            Map.entry("costs", "actual"),
+            Map.entry("parcels", "fee"),
+            Map.entry("valves", "pressure"),
+            Map.entry("fees", "amount"),
+            Map.entry("staff", "people"),
+            Map.entry("lifts", "load"));
 
     @TempDir
     Path folder;

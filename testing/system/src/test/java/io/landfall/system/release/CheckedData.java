@@ -15,7 +15,7 @@ record CheckedData(RestoredSystem system) {
 
     /** Releases before 1.3 had no checks or figures. */
     static boolean isIn(ReleaseFixture release) {
-        return !List.of("1.0.0", "1.1.0", "1.2.0").contains(release.version());
+        return release.isAtLeast("1.3.0");
     }
 
     void check() throws Exception {

@@ -14,7 +14,7 @@ record HistoryData(RestoredSystem system, ReleaseFixture release) {
 
     /** Releases before 1.2 had no histories. */
     static boolean isIn(ReleaseFixture release) {
-        return !List.of("1.0.0", "1.1.0").contains(release.version());
+        return release.isAtLeast("1.2.0");
     }
 
     void check() throws Exception {

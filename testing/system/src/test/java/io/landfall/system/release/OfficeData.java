@@ -12,7 +12,7 @@ record OfficeData(RestoredSystem system, ReleaseFixture release) {
 
     /** Release 1.0 had no senders, questions, saved forms or logins. */
     static boolean isIn(ReleaseFixture release) {
-        return !release.version().equals("1.0.0");
+        return release.isAtLeast("1.1.0");
     }
 
     void check() throws Exception {

@@ -42,6 +42,10 @@ record ReleaseFixture(String version) {
         return today.contains("[" + newest.version() + "]") ? all.get(all.size() - 2) : newest;
     }
 
+    boolean isAtLeast(String other) {
+        return Version.parse(version).compareTo(Version.parse(other)) >= 0;
+    }
+
     Path file(String name) {
         return FIXTURES.resolve(version).resolve(name);
     }

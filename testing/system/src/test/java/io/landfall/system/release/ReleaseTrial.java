@@ -252,6 +252,9 @@ abstract class ReleaseTrial {
         if (CheckedData.isIn(release)) {
             new CheckedData(system).check();
         }
+        if (AuditedData.isIn(release)) {
+            new AuditedData(system).check();
+        }
     }
 
     @Test
