@@ -233,12 +233,13 @@ final class Surroundings {
         return 3 * unnamed < line.filled();
     }
 
-    /** A title such as "Account: 4711" may have a number where rows have one. */
+    /** A title such as "Account: 4711" may have a number where rows have one. Without any rows, all lines are unlike them. */
     private boolean fillsARow(LeftLine line) {
         long read = fields.stream()
                 .filter(field -> field.type() != Field.Type.UNREAD)
                 .count();
-        return !line.isUnlike && line.row.filled() > 2 && 3L * line.row.filled() > 2 * read;
+        boolean mayBeRow = rows.count() == 0 ? !line.isCalledDerived : !line.isUnlike;
+        return mayBeRow && line.row.filled() > 2 && 3L * line.row.filled() > 2 * read;
     }
 
     /** Whether a line is below the header. */
