@@ -29,12 +29,14 @@ public final class DeclaredHead {
     private final CsvDialect csv;
     private final Decisions decisions;
     private final ColumnNames names;
+    private final SortedHeader sorted;
 
     public DeclaredHead(DatasetContract contract, Decisions decisions) {
         this.contract = contract;
         this.csv = contract.csv();
         this.decisions = decisions;
         this.names = new ColumnNames(contract);
+        this.sorted = new SortedHeader(contract, names);
     }
 
     /**
@@ -179,15 +181,25 @@ public final class DeclaredHead {
             return new TextHead(declared, Frame.of(rows, 0, 1), line, true);
         }
         if (best.isPresent()) {
-            return best.get();
+            return new TextHead(
+                    best.get().text(),
+                    sorted.withRowsAbove(best.get().frame()),
+                    best.get().firstLine(),
+                    true);
         }
         TextSource text = declared.with(Delimiters.ranked(declared).get(0));
-        return new TextHead(text, withoutNames(TextHead.rows(text.grid(1))), 1, true);
+        Frame guessed = GuessedHeader.assumed(TextHead.rows(text.grid(1)));
+        Optional<Frame> named =
+                guessed.header().isEmpty() ? sorted.namedFarBelow(guessed, text.grid(1)) : Optional.empty();
+        return new TextHead(text, named.isPresent() ? named.get() : withoutNames(guessed), 1, true);
     }
 
     /** No line names a column. The fields may still be the contract's, in its order. */
     public Frame withoutNames(List<Row> rows) throws IOException {
-        Frame frame = GuessedHeader.assumed(rows);
+        return withoutNames(GuessedHeader.assumed(rows));
+    }
+
+    private Frame withoutNames(Frame frame) throws IOException {
         if (!frame.header().isEmpty()
                 && contract.columns().stream()
                         .allMatch(column ->

@@ -20,6 +20,7 @@ import io.landfall.reading.form.GuessedSections;
 import io.landfall.reading.header.ColumnNames;
 import io.landfall.reading.header.CrossTable;
 import io.landfall.reading.header.DeclaredHead;
+import io.landfall.reading.header.SortedHeader;
 import io.landfall.reading.header.TitleParameters;
 import io.landfall.reading.mark.MarkedSide;
 import io.landfall.reading.question.TableQuestions;
@@ -264,8 +265,8 @@ public final class BookFinder {
             return sheet.with(rules.withoutNames(rows));
         }
         Frame merged = names.withSpannedNames(sheet.withMerges(named.get()));
-        Frame frame = rules.confirmed(
-                names.count(merged.names()) >= names.count(named.get().names()) ? merged : named.get(), rows);
+        Frame best = names.count(merged.names()) >= names.count(named.get().names()) ? merged : named.get();
+        Frame frame = rules.confirmed(new SortedHeader(contract, names).withRowsAbove(best), rows);
         return sheet.with(frame.withNames(IntStream.range(0, sheet.columns().size())
                 .mapToObj(field -> field < frame.names().size() ? frame.names().get(field) : "")
                 .toList()));

@@ -64,6 +64,9 @@ final class Body {
     private final Set<List<String>> repeatable = new HashSet<>();
     private final Set<String> lastWords = new HashSet<>();
 
+    /** Whether the fields have names, though no header is above them. A line among the rows may then have these names. */
+    private final boolean isNamedElsewhere;
+
     /** The fields whose header has a cell that is no text, such as a year. */
     private final BitSet typedNames = new BitSet();
 
@@ -83,7 +86,9 @@ final class Body {
         this.signs = new CellSigns(frame, shape, figures.columns());
         this.form = new FormRows(frame, shape);
         this.time = shape.kinds().indexOf(CellKind.TIME);
-        Stream.of(frame.titles(), frame.header(), frame.units())
+        Row named = new Row(0, frame.names());
+        this.isNamedElsewhere = frame.header().isEmpty() && named.filled() > 1;
+        Stream.of(frame.titles(), isNamedElsewhere ? List.of(named) : frame.header(), frame.units())
                 .flatMap(List::stream)
                 .filter(row -> row.filled() > 0
                         && !(shape.hasValue(row) && frame.titles().contains(row)))
@@ -141,7 +146,8 @@ final class Body {
         if (!row.type(end).isWritten() && !typedNames.get(end)) {
             return false;
         }
-        if (!lastWords.contains(row.text(end).toLowerCase(Locale.ROOT)) || (shape.width() == 1 && !shape.hasTypes())) {
+        String word = isNamedElsewhere ? HeaderKey.tidy(row.text(end)) : row.text(end);
+        if (!lastWords.contains(word.toLowerCase(Locale.ROOT)) || (shape.width() == 1 && !shape.hasTypes())) {
             return false;
         }
         List<String> keys = keys(row);
