@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -215,7 +216,10 @@ public final class CombineCommand implements Callable<Integer> {
                 + (result.remarks().refused.isEmpty()
                         ? ""
                         : " Correct the files that can't be read, or move them out of the folder.")
-                + (result.remarks().splitOff.isEmpty()
+                + (Collections.disjoint(result.remarks().splitOff, result.remarks().headless)
+                        ? ""
+                        : " Files without a header went into another table. Give them the header of the others, or their own if they are of another kind.")
+                + (result.remarks().headless.containsAll(result.remarks().splitOff)
                         ? ""
                         : " Some months went into another table. Give their files the same headers, or other names if they are of another kind.");
     }

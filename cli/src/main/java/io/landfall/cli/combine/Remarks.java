@@ -55,8 +55,14 @@ final class Remarks {
     /** Of those that count. */
     final Map<String, CheckList> checks = new TreeMap<>();
 
-    /** They continue one table by their names and months, but their headers put them into another. */
+    /** They continue one table by their names and months, or by their values, but their headers put them into another. */
     final Set<String> splitOff = new TreeSet<>();
+
+    /** Those that were drafted without a header. */
+    final Set<String> headless = new TreeSet<>();
+
+    /** For some of these, a file of another table that has a header and the same kinds of values. */
+    final Map<String, String> lookalikes = new TreeMap<>();
 
     /** Warnings of the drafts, for those of the files that will count. */
     private final Map<String, String> drafted = new TreeMap<>();
@@ -69,8 +75,12 @@ final class Remarks {
                 .count();
     }
 
-    /** Warns if a table lacks a column that it would have with DuckDB. */
+    /** Notes the files without a header, and warns if a table lacks a column that it would have with DuckDB. */
     void addDraft(FolderDraft.Proposal proposal) {
+        if (!proposal.draft().contract().csv().header().present()) {
+            proposal.files().forEach(file -> headless.add(file.name()));
+        }
+        proposal.lookalike().ifPresent(like -> proposal.files().forEach(file -> lookalikes.put(file.name(), like)));
         if (proposal.draft().lacksTime()) {
             String text = "the rows lack their time, which needs a formula. "
                     + SqlCheck.noEngine().english();

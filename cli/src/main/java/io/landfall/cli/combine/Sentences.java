@@ -10,6 +10,7 @@ import io.landfall.reading.check.UnstoredRows.Held;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,15 +136,21 @@ record Sentences(Table table) {
 
     /** What the totals lack; empty if they are those of the whole folder. */
     List<String> missing(Remarks remarks) {
-        return Stream.concat(uncounted(remarks).stream(), elsewhere().stream()).toList();
+        return Stream.concat(uncounted(remarks).stream(), elsewhere(remarks).stream())
+                .toList();
     }
 
-    private Optional<String> elsewhere() {
-        List<String> others = table.otherFiles().stream().sorted().toList();
-        return others.isEmpty()
+    private Optional<String> elsewhere(Remarks remarks) {
+        List<String> parts = new ArrayList<>();
+        table.otherFiles().stream()
+                .sorted()
+                .collect(Collectors.groupingBy(remarks.headless::contains, TreeMap::new, Collectors.toList()))
+                .forEach((isHeadless, files) -> parts.add(Summary.count(files.size(), "file")
+                        + (isHeadless ? " without a header (" : " with other headers (")
+                        + Phrases.first(files, Summary.MAX_NAMES).english() + ")"));
+        return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Not in this table: " + Summary.count(others.size(), "file") + " with other headers ("
-                        + Phrases.first(others, Summary.MAX_NAMES).english() + ").");
+                : Optional.of("Not in this table: " + String.join(", and ", parts) + ".");
     }
 
     private Optional<String> uncounted(Remarks remarks) {

@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.message.Phrases;
 import io.landfall.drafting.sample.FileKind;
 import io.landfall.reading.date.FileDates;
 import java.util.HashMap;
@@ -8,9 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds files that are named like those of another table, since the totals of that table may lack them. */
+/** Finds files that are named like those of another table, or have its values and no header. The totals of that table may lack them. */
 final class SplitSeries {
+    private static final int MAX_SUMS = 10;
+
     private SplitSeries() {}
 
     /** Warns of each such file, and marks those that continue the other table. {@code files} has the names of each table's files. */
@@ -38,7 +42,29 @@ final class SplitSeries {
                 }
             }
         }
+        for (int own = 0; own < tables.size(); own++) {
+            for (String name : files.get(own)) {
+                String like = remarks.lookalikes.get(name);
+                if (like != null && !remarks.leftOut.containsKey(name)) {
+                    warnings.put(name, withoutHeader(like, tables.get(own)));
+                    remarks.splitOff.add(name);
+                }
+            }
+        }
         warnings.forEach(remarks.warnings::addFirst);
+    }
+
+    private static String withoutHeader(String like, Table own) {
+        List<String> sums = Stream.concat(own.figures().stream(), own.candidates().stream())
+                .map(figure -> PeriodTotals.column(own.contract(), figure, List.of()))
+                .map(cells -> Summary.text(cells.get(1)) + " in " + cells.get(0))
+                .toList();
+        return "no header, but the same kinds of values as " + like + ". The table of that file lacks the "
+                + Summary.count(own.rows(), "row") + " of " + own.file().getFileName()
+                + (sums.isEmpty()
+                        ? ""
+                        : ", with " + Phrases.first(sums, MAX_SUMS).english())
+                + ". If they are one table, add the header as the first line";
     }
 
     /** Two kinds of tables cover the same months. The parts of one table share at most the month in which its headers changed. */

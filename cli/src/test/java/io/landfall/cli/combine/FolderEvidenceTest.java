@@ -72,15 +72,6 @@ class FolderEvidenceTest {
     }
 
     @Test
-    void aFileWithoutAHeaderAndWithAnotherNameStaysAnotherTable() throws IOException {
-        write("tolls_1", "Day,Gate,Amount\n2026-02-01,east,1.50\n2026-02-02,west,2.25\n2026-02-03,east,7.10\n");
-        write("tolls_2", "Day,Gate,Amount\n2026-02-04,west,4.00\n2026-02-05,east,9.75\n2026-02-06,west,1.10\n");
-        write("refunds", "2026-02-07,east,3.30\n2026-02-08,west,8.20\n2026-02-09,east,2.40\n");
-
-        assertThat(total(combine(), "Amount")).isEqualByComparingTo("25.70");
-    }
-
-    @Test
     void rowsWithARemarkBehindTheLastColumnCountAfterOneQuestion() throws IOException {
         write("tolls", tolls(day -> day % 25 == 0 ? "10.00,checked,," : "10.00"));
 

@@ -65,6 +65,38 @@ class SplitSeriesTest {
     }
 
     @Test
+    void aFileThatWasSortedWithItsHeaderStaysInItsTable() throws IOException {
+        file("march.csv", MARCH);
+        file("paid later.csv", APRIL);
+        file("download.csv", "6,2026-05-01,f,1.10\n7,2026-05-02,g,2.20\n8,2026-05-03,h,3.35\n" + HEADER);
+
+        JsonNode result = combine(0);
+
+        assertThat(result.get("furtherTables")).isEmpty();
+        assertThat(result.get("questions")).isEmpty();
+        assertThat(result.get("warnings")).isEmpty();
+        assertThat(result.get("rejected").asInt()).isZero();
+        assertThat(result.get("columns").findValuesAsText("total")).contains("156.65");
+    }
+
+    @Test
+    void aFileWithoutAHeaderAndWithAnotherNameStaysAnotherTableAndLeavesTheResultIncomplete() throws IOException {
+        file("march.csv", MARCH);
+        file("paid later.csv", APRIL);
+        file("refunds.csv", "6,2026-05-01,f,1.10\n7,2026-05-02,g,2.20\n8,2026-05-03,h,3.35\n");
+
+        JsonNode result = combine(3);
+
+        assertThat(result.get("columns").findValuesAsText("total")).contains("150.00");
+        assertThat(errors.toString(StandardCharsets.UTF_8)).contains("The result lacks 1 file.", "without a header");
+        assertThat(texts(result.get("warnings")))
+                .singleElement()
+                .asString()
+                .startsWith("refunds.csv: no header, but the same kinds of values as march.csv")
+                .contains("3 rows", "6.65");
+    }
+
+    @Test
     void aSeasonInEachYearIsNoGapBetweenTheFiles() throws IOException {
         for (int year = 2018; year < 2025; year++) {
             file(year + ".csv", "Day,Payee,Amount\n%1$d-05-15,Ada,%1$d.50\n%1$d-07-01,Bo,%1$d.25\n".formatted(year));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,8 +23,12 @@ import java.util.Set;
  * @param unfit the files that fit none; descriptions, companions and hidden files are not among them
  */
 public record FolderDraft(List<Proposal> proposals, List<Unfit> unfit) {
-    /** A contract and the files that it is for, the oldest first. */
-    public record Proposal(ContractDraft draft, List<SourceFile> files) {}
+    /**
+     * A contract and the files that it is for, the oldest first.
+     *
+     * @param lookalike if these have no header, a file of another proposal whose table they may continue
+     */
+    public record Proposal(ContractDraft draft, List<SourceFile> files, Optional<String> lookalike) {}
 
     /** A file that fits no proposal, by its path below the folder. */
     public record Unfit(String name, Message reason) {}
@@ -39,8 +44,10 @@ public record FolderDraft(List<Proposal> proposals, List<Unfit> unfit) {
             String dataset = CleanNames.freeDataset(title, taken::contains);
             taken.add(dataset);
             try {
-                proposals.add(
-                        new Proposal(marked(kind.draft(dataset, title, questions), questions.marks()), kind.files()));
+                proposals.add(new Proposal(
+                        marked(kind.draft(dataset, title, questions), questions.marks()),
+                        kind.files(),
+                        tables.lookalike(kind)));
             } catch (UnreadableFileException e) {
                 kind.files().forEach(file -> unfit.add(new Unfit(file.name(), e.coded())));
             }

@@ -12,6 +12,7 @@ import io.landfall.drafting.sample.FileSample;
 import io.landfall.drafting.sample.LaterParts;
 import io.landfall.drafting.sample.Questions;
 import io.landfall.drafting.sample.SampleSize;
+import io.landfall.drafting.sample.SortedFiles;
 import io.landfall.drafting.series.DraftDates;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.UnreadableFileException;
@@ -27,8 +28,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -166,10 +169,24 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
             samples.removeIf(FolderTables::isProse);
         }
+        nameSorted(samples, unfit);
         LaterParts.name(samples);
         DraftHeaders.dropGroups(samples);
         DraftDates.settleOrder(samples);
         return new FolderTables(TableKinds.of(samples).stream().map(Kind::new).toList(), unfit, others);
+    }
+
+    private static void nameSorted(List<FileSample> samples, List<Unfit> unfit) {
+        SortedFiles sorted = new SortedFiles(samples);
+        for (ListIterator<FileSample> files = samples.listIterator(); files.hasNext(); ) {
+            FileSample file = files.next();
+            try {
+                files.set(sorted.named(file));
+            } catch (IOException e) {
+                files.remove();
+                unfit.add(new Unfit(file.name(), reason(file.name(), new ExecutionException(e))));
+            }
+        }
     }
 
     private static boolean isProse(FileSample file) {
@@ -257,6 +274,16 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
         }
         LOG.error("the search for the table of {} failed", file, cause);
         return Message.of("reading.defect").with("error", String.valueOf(cause));
+    }
+
+    /** If the files of a kind have no header: the first file that has one, and the same kinds of values. */
+    Optional<String> lookalike(Kind kind) {
+        FileSample part = kind.leadSample();
+        return kinds.stream()
+                .flatMap(other -> other.samples.stream())
+                .filter(first -> LaterParts.mayContinue(part, first))
+                .map(FileSample::name)
+                .findFirst();
     }
 
     /** The title for a kind: that of the folder, and with several kinds what distinguishes it from the others. */

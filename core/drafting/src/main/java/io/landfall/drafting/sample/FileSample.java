@@ -26,6 +26,7 @@ import io.landfall.reading.header.CrossTable;
 import io.landfall.reading.layout.GuessedSheets;
 import io.landfall.reading.layout.UnreadValues;
 import io.landfall.reading.mark.MarkedSheets;
+import io.landfall.reading.row.HeaderKey;
 import io.landfall.rows.inspection.ZipContent;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,6 +78,9 @@ public final class FileSample {
     /** The table whose header it has got. */
     private Optional<FoundTable> firstPart = Optional.empty();
 
+    /** Its table with the header that stands among its rows. */
+    private final Optional<FoundTable> sorted;
+
     private Optional<DateOrder> order = Optional.empty();
     private Optional<LocalDate> dateOfPath;
 
@@ -93,8 +97,10 @@ public final class FileSample {
             List<Mark> marks,
             Decisions.Asker asker,
             boolean unpivots,
-            Optional<FoundTable> like)
+            Optional<FoundTable> like,
+            Optional<FoundTable> sorted)
             throws IOException {
+        this.sorted = sorted;
         this.file = file;
         this.charset = charset;
         this.size = size;
@@ -147,6 +153,7 @@ public final class FileSample {
         size = first.size;
         marks = first.marks;
         unpivots = false;
+        sorted = Optional.empty();
         companions = first.companions;
         series = first.series;
         dateOfPath = first.dateOfPath;
@@ -156,7 +163,9 @@ public final class FileSample {
     /** Reads a file with the likeliest answer to each question. */
     public static FileSample read(SourceFile file, String charset, SampleSize size, List<Mark> marks)
             throws IOException {
-        return new FileSample(file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty()).orWider();
+        return new FileSample(
+                        file, charset, size, marks, DraftAsker::likeliest, false, Optional.empty(), Optional.empty())
+                .orWider();
     }
 
     private FileSample orWider() throws IOException {
@@ -176,7 +185,8 @@ public final class FileSample {
                                 .filter(table -> assumed.isEmpty()
                                         && marks.isEmpty()
                                         && charset.equals(CsvDialect.FIND_CHARSET)
-                                        && table.hasPlainHeader()))
+                                        && table.hasPlainHeader()),
+                        Optional.empty())
                 .orWider();
     }
 
@@ -189,7 +199,8 @@ public final class FileSample {
         if (isSame) {
             return this;
         }
-        FileSample again = new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty()).inOrder(order);
+        FileSample again =
+                new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty(), sorted).inOrder(order);
         firstPart.filter(any -> !again.hasOwnHeader()).ifPresent(again::namedLike);
         return again;
     }
@@ -202,8 +213,23 @@ public final class FileSample {
         firstPart = Optional.of(first);
     }
 
+    /** Reads its only table again with the names that one of its lines has, so that this line gives no values. */
+    FileSample namedBy(Row header, FoundTable like) throws IOException {
+        return new FileSample(
+                file,
+                charset,
+                size,
+                marks,
+                DraftAsker::likeliest,
+                false,
+                Optional.empty(),
+                Optional.of(found().namedBy(header, like)));
+    }
+
     public boolean hasOwnHeader() {
-        return firstPart.isEmpty() && found().dialect().header().present();
+        return firstPart.isEmpty()
+                && sorted.isEmpty()
+                && found().dialect().header().present();
     }
 
     /** The same tables with more rows, if the file has more and reads in the same way. */
@@ -306,7 +332,9 @@ public final class FileSample {
     }
 
     private void add(FoundTable.Opened opened) throws IOException {
-        FoundTable table = opened.table();
+        FoundTable table = sorted.filter(
+                        named -> named.names().size() == opened.table().names().size())
+                .orElse(opened.table());
         levels = Math.max(levels, opened.levels());
         int width = table.names().size();
         if (width == 0) {
@@ -356,12 +384,14 @@ public final class FileSample {
                 opened.shortText().map(text -> text.ofWhole(rows)).orElse(rows)));
     }
 
-    /** Landing leaves such a line out. The first rows of a long file may still have it. */
+    /** Landing leaves such a line out. The first rows of a long file may still have it. One character rules out most rows. */
     private static boolean repeatsHeader(Row row, List<String> names) {
         return names.size() > 1
-                && row.text(0).equals(names.get(0))
-                && IntStream.range(1, names.size())
-                        .allMatch(field -> row.text(field).equals(names.get(field)));
+                && row.text(0).isEmpty() == names.get(0).isEmpty()
+                && (row.text(0).isEmpty()
+                        || row.text(0).charAt(0) == names.get(0).charAt(0))
+                && IntStream.range(0, names.size())
+                        .allMatch(field -> HeaderKey.tidy(row.text(field)).equals(names.get(field)));
     }
 
     private ColumnProfile[] profiles(FoundTable table) {

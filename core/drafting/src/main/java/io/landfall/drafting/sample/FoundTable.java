@@ -252,6 +252,15 @@ public record FoundTable(
                 List.of());
     }
 
+    /** The same with the names of one of its lines, and with its header declared as that of another table. */
+    FoundTable namedBy(Row header, FoundTable like) {
+        List<String> named = IntStream.range(0, names.size())
+                .mapToObj(field -> HeaderKey.tidy(header.text(field)))
+                .toList();
+        CsvDialect declared = dialect.around(like.dialect.header(), Optional.empty());
+        return new FoundTable(format, place, declared, named, named, units, positions, sheet, titles, form, totals);
+    }
+
     private FoundTable withTotals(Grid body, Lines lines) throws IOException {
         List<Long> wanted = lines.leftOut().stream()
                 .filter(some -> some.kind() == LeftOut.Kind.TOTAL)

@@ -45,9 +45,26 @@ public final class LaterParts {
         return NUMBERING.matcher(file.series().toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
+    /** Whether a file has no header, but the kinds of values of one that has. Fields with neither name nor values do not count. */
+    public static boolean mayContinue(FileSample part, FileSample first) {
+        return !hasHeader(part)
+                && part.found().isGrid()
+                && hasHeader(first)
+                && (continues(part, first) || areAlike(usedKinds(part), usedKinds(first)));
+    }
+
+    private static List<CellKind> usedKinds(FileSample file) {
+        return file.tables().get(0).columns().stream()
+                .filter(column -> !column.header.isBlank() || ColumnTypes.kind(column) != CellKind.EMPTY)
+                .map(ColumnTypes::kind)
+                .toList();
+    }
+
     private static boolean continues(FileSample part, FileSample first) {
-        List<CellKind> own = kinds(part);
-        List<CellKind> known = kinds(first);
+        return areAlike(kinds(part), kinds(first));
+    }
+
+    private static boolean areAlike(List<CellKind> own, List<CellKind> known) {
         return own.size() == known.size()
                 && own.stream().anyMatch(CellKind::isTyped)
                 && IntStream.range(0, own.size())
