@@ -11,14 +11,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -112,6 +110,21 @@ class CombineChecksTest {
         assertThat(result.get("warnings"))
                 .anySatisfy(warning -> assertThat(warning.asText())
                         .contains("from line 302 on, the figures of 'Сумма' seem to be in another column"));
+    }
+
+    @Test
+    void warnsOfRowsAboveTheHeaderOfTwoColumnsButNotOfATitle() throws IOException {
+        Path in = Files.createDirectory(root.resolve("in"));
+        String table = "Item,Amount\noat,41.00\nrye,7.10\ntea,8.30\n";
+        Files.writeString(in.resolve("2026-01.csv"), "Item,Amount\ntea,11.50\nrye,20.25\noat,47.00\n");
+        Files.writeString(in.resolve("2026-02.csv"), "ale,14.50\nham,99.25\n" + table);
+        Files.writeString(in.resolve("2026-03.csv"), "Account:,4711\n" + table.replace("41", "52"));
+
+        JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
+
+        assertThat(result.get("warnings").toString())
+                .contains("2026-02.csv", "14.50", "99.25")
+                .doesNotContain("4,711");
     }
 
     private void writeTargets() throws IOException {

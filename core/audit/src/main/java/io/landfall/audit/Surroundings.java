@@ -197,7 +197,9 @@ final class Surroundings {
                     && other.filter(names -> heads(names, line.row)).isPresent()
                     && !fillsARow(line)) {
                 line.verdict = Verdict.OTHER_TABLE;
-            } else if (line.is(Verdict.OPEN) && at < header && (!fillsARow(line) || isPeriod(line) || hasCodes(at))) {
+            } else if (line.is(Verdict.OPEN)
+                    && at < header
+                    && (!(fillsARow(line) || isNameWithAmount(at)) || isPeriod(line) || hasCodes(at))) {
                 line.verdict = Verdict.HEADING;
             }
         }
@@ -233,13 +235,33 @@ final class Surroundings {
         return 3 * unnamed < line.filled();
     }
 
-    /** A title such as "Account: 4711" may have a number where rows have one. Without any rows, all lines are unlike them. */
+    /** A title such as "Account: 4711" may have a number where rows have one. */
     private boolean fillsARow(LeftLine line) {
-        long read = fields.stream()
+        return mayBeRow(line) && line.row.filled() > 2 && 3L * line.row.filled() > 2 * readFields();
+    }
+
+    /** In a table of two columns, only a colon or an empty line before the header distinguishes such a title from a row. */
+    private boolean isNameWithAmount(int at) {
+        LeftLine line = lines.get(at);
+        return readFields() == 2
+                && line.row.filled() == 2
+                && mayBeRow(line)
+                && line.stated()
+                        .anyMatch(
+                                column -> fields.get(rows.figureFields[column]).amount() >= 0)
+                && !line.row.texts().getFirst().endsWith(":")
+                && lines.subList(at + 1, header + 1).stream().noneMatch(below -> below.isAfterGap);
+    }
+
+    /** Without any rows, all lines are unlike them. */
+    private boolean mayBeRow(LeftLine line) {
+        return rows.count() == 0 ? !line.isCalledDerived : !line.isUnlike;
+    }
+
+    private long readFields() {
+        return fields.stream()
                 .filter(field -> field.type() != Field.Type.UNREAD)
                 .count();
-        boolean mayBeRow = rows.count() == 0 ? !line.isCalledDerived : !line.isUnlike;
-        return mayBeRow && line.row.filled() > 2 && 3L * line.row.filled() > 2 * read;
     }
 
     /** Whether a line is below the header. */
