@@ -77,7 +77,7 @@ class FormsInTheChatTest {
         Content.Text asked = previewed(question);
 
         assertThat(asked.html())
-                .contains("Amount (All) в этом файле: <b>120,50</b>", "саму форму не менять", "«Всегда так» – тот же")
+                .contains("Amount (All) в этой форме: <b>120,50</b>", "саму форму не менять", "«Всегда так» – тот же")
                 .doesNotContain("<pre>");
         assertThat(labels(asked))
                 .containsExactly(
