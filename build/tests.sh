@@ -63,9 +63,8 @@ has_lost_resources() {
 }
 
 build_for_tests() {
-  local arguments=("${modules[@]}" "${options[@]}" -T2 -DskipTests) compiler=''
-  # Only the linters run long enough to repay the optimising compiler. It uses the core that the chain of modules leaves idle.
-  if "$lints"; then compiler='-XX:TieredStopAtLevel=4 -XX:+UseCompactObjectHeaders'; else arguments+=(-Dquick); fi
+  local arguments=("${modules[@]}" "${options[@]}" -T2 -DskipTests)
+  "$lints" || arguments+=(-Dquick)
   if [ -f "$tests_built" ] && [ "$(<"$tests_built")" = "$(describe_build "${arguments[@]}")" ] &&
     [ -z "$(build_inputs -cnewer "$tests_built")" ]; then
     return
@@ -75,7 +74,7 @@ build_for_tests() {
     rm -rf {*,{connectors,core,deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
   fi
   echo unfinished >>"$tests_built"
-  MAVEN_OPTS="$MAVEN_OPTS $compiler" package "${arguments[@]}"
+  package "${arguments[@]}"
   describe_build "${arguments[@]}" >"$tests_built"
   touch -r "$built.next" "$tests_built"
   is_part_of_tree "${options[@]}" || mv "$built.next" "$built"
