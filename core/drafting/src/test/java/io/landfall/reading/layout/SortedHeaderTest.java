@@ -29,8 +29,13 @@ class SortedHeaderTest {
 
     @Test
     void takesTheOrderOfTheFieldsFromThatLineAndKeepsATitleOut() throws IOException {
-        String text = "Sales\n10.50,,3,North,2025-03-01\n20.25,,4,South,2025-03-02\n1200.00,,5,North,2025-03-03\n"
-                + "Amount,,Pieces,Shop,Day\n";
+        String text = """
+                Sales
+                10.50,,3,North,2025-03-01
+                20.25,,4,South,2025-03-02
+                1200.00,,5,North,2025-03-03
+                Amount,,Pieces,Shop,Day
+                """;
 
         assertThat(Reading.of(ASK, text).rows()).isEqualTo(ROWS);
     }
