@@ -15,10 +15,14 @@ public final class UntrustedText {
 
     /**
      * The text on one line, with at most {@code most} code points. Longer text is shortened in the middle, so that file
-     * names keep their extension.
+     * names keep their extension. A result stays the same if it is cleaned again.
      */
     public static String line(String foreign, int most) {
-        int[] shown = foreign.strip().codePoints().map(UntrustedText::visible).toArray();
+        int[] shown = withoutIsolation(foreign)
+                .strip()
+                .codePoints()
+                .map(UntrustedText::visible)
+                .toArray();
         String text = shown.length <= most ? text(shown, 0, shown.length) : shortened(shown, most);
         return isRightToLeft(text) ? FIRST_STRONG_ISOLATE + text + POP_DIRECTIONAL_ISOLATE : text;
     }
@@ -26,6 +30,12 @@ public final class UntrustedText {
     /** Limits a message to 2,000 characters. Shorter text is returned unchanged, with its line breaks. */
     public static String message(String text) {
         return text.length() <= LONGEST_MESSAGE ? text : line(text, LONGEST_MESSAGE);
+    }
+
+    private static String withoutIsolation(String text) {
+        return text.startsWith(FIRST_STRONG_ISOLATE) && text.endsWith(POP_DIRECTIONAL_ISOLATE) && isRightToLeft(text)
+                ? text.substring(1, text.length() - 1)
+                : text;
     }
 
     private static String shortened(int[] shown, int most) {

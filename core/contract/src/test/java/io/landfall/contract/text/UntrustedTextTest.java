@@ -6,6 +6,14 @@ import org.junit.jupiter.api.Test;
 
 class UntrustedTextTest {
     @Test
+    void leavesATextFromRightToLeftAsItIsWhenItIsCleanedAgain() {
+        String once = UntrustedText.line("סך הכול", 7);
+
+        assertThat(once).isEqualTo("\u2068סך הכול\u2069");
+        assertThat(UntrustedText.line(once, 7)).isEqualTo(once);
+    }
+
+    @Test
     void leavesOrdinaryNamesAsTheyAre() {
         assertThat(UntrustedText.line("Замер №3 (км/ч) – 100%n.csv", 64)).isEqualTo("Замер №3 (км/ч) – 100%n.csv");
     }
