@@ -9,6 +9,7 @@ import io.landfall.contract.reading.Table;
 import io.landfall.format.avro.AvroFormat;
 import io.landfall.format.bank.BankFormat;
 import io.landfall.format.container.Container;
+import io.landfall.format.container.FileSignature;
 import io.landfall.format.csv.CsvFormat;
 import io.landfall.format.dbf.DbfFormat;
 import io.landfall.format.html.HtmlFormat;
@@ -87,7 +88,10 @@ public final class Formats {
     /** The refusal of an entry whose first bytes show a foreign kind of file, or binary content where a text is declared. */
     public static Optional<UnreadableFileException> foreign(FileFormat declared, Container container, int entry)
             throws IOException {
-        return refusal(container.head(entry), isText(declared) && isText(of(container, entry)));
+        byte[] head = container.head(entry);
+        // An archive in an archive has a refusal of its own.
+        boolean isArchive = FileSignature.kindOf(head, head.length) != Container.Kind.PLAIN;
+        return refusal(head, !isArchive && isText(declared) && isText(of(container, entry)));
     }
 
     /** Whether {@link #foreign} may refuse a text with these first {@link Container#HEAD} bytes. */

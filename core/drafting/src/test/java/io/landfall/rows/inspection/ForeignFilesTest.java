@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.layout.Reading;
+import io.landfall.rows.stored.PackedBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -88,6 +90,19 @@ class ForeignFilesTest {
         }
 
         assertNamed(records.array(), BINARY, "reading: ask", "reading: strict", "format: json-lines");
+    }
+
+    @Test
+    void refusesAnArchiveInAnArchiveAsSuch() throws IOException {
+        byte[] sevenZip = {'7', 'z', (byte) 0xBC, (byte) 0xAF, 0x27, 0x1C, 0, 4, 0, 1, 2, 0, 0, 3, 0, 0};
+        byte[] packed = PackedBytes.gzip(sevenZip);
+        DatasetContract contract = Reading.draft(Reading.file("a.csv", Reading.utf8("item,count\nash,4\n")))
+                .contract();
+
+        assertThatThrownBy(() -> Reading.of(contract, packed, Map.of()))
+                .isInstanceOfSatisfying(
+                        UnreadableFileException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo("nested"));
     }
 
     @Test
