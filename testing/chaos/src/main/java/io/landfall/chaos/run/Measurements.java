@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,10 +34,14 @@ import org.jfree.data.xy.XYSeriesCollection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What processes and data need while a system runs: one value every two minutes, since each costs a full garbage collection. */
+/** What processes and data need while a system runs: most values every two minutes, since each costs a full garbage collection. */
 final class Measurements {
     private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
     private static final Duration INTERVAL = Duration.ofMinutes(2);
+
+    /** Often enough to see the level between two bursts. */
+    private static final Duration THREADS_INTERVAL = Duration.ofSeconds(10);
+
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final int LEAST_VALUES = 3;
     private static final double GROWTH = 1.25;
@@ -67,13 +69,14 @@ final class Measurements {
             this.slack = slack;
         }
 
-        /**
-         * Whether the late values are clearly above the early ones. Pools start threads for a burst of work and end them
-         * again, so threads must also be above the highest early value.
-         */
+        /** Whether the late values are clearly above the early ones. */
         boolean grows(List<Double> early, List<Double> late) {
-            double reached = this == THREADS ? Collections.max(early) : median(early);
-            return median(late) > GROWTH * median(early) && median(late) > reached + slack;
+            return level(late) > GROWTH * level(early) && level(late) > level(early) + slack;
+        }
+
+        /** Pools start threads for a burst of work and end them again, so the lower quartile is the level between bursts. */
+        private double level(List<Double> values) {
+            return values.stream().sorted().toList().get(values.size() / (this == THREADS ? 4 : 2));
         }
     }
 
@@ -86,24 +89,35 @@ final class Measurements {
         try {
             while (true) {
                 take();
-                TimeUnit.MILLISECONDS.sleep(INTERVAL.toMillis());
+                for (long step = 0; step < INTERVAL.dividedBy(THREADS_INTERVAL); step++) {
+                    forEachProcess(this::countThreads);
+                    TimeUnit.MILLISECONDS.sleep(THREADS_INTERVAL.toMillis());
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void take() throws InterruptedException {
+    private interface Probe {
+        void take(String name, long pid) throws IOException, InterruptedException;
+    }
+
+    private void forEachProcess(Probe probe) throws InterruptedException {
         for (ProcessSpec spec : system.everyProcess()) {
             try {
                 Optional<RunningProcess> process = system.table().find(spec.name());
                 if (process.isPresent()) {
-                    takeOf(spec.name(), process.get().pid());
+                    probe.take(spec.name(), process.get().pid());
                 }
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 LOG.debug("{} was just killed", spec.name(), e);
             }
         }
+    }
+
+    private void take() throws InterruptedException {
+        forEachProcess(this::takeOf);
         try {
             for (FlinkRest.Job job : system.flink().jobs()) {
                 if (!job.hasEnded()) {
@@ -122,13 +136,18 @@ final class Measurements {
         }
     }
 
-    private void takeOf(String name, long pid) throws IOException, InterruptedException {
-        Path self = Path.of("/proc", Long.toString(pid));
-        try (Stream<Path> threads = Files.list(self.resolve("task"));
-                Stream<Path> files = Files.list(self.resolve("fd"))) {
-            add(Measure.THREADS, name, (double) threads.count());
-            add(Measure.FILES, name, (double) files.count());
+    private void countThreads(String name, long pid) throws IOException {
+        add(Measure.THREADS, name, count(pid, "task"));
+    }
+
+    private static double count(long pid, String folder) throws IOException {
+        try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), folder))) {
+            return (double) entries.count();
         }
+    }
+
+    private void takeOf(String name, long pid) throws IOException, InterruptedException {
+        add(Measure.FILES, name, count(pid, "fd"));
         Process histogram = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                         Long.toString(pid),
@@ -168,8 +187,8 @@ final class Measurements {
                         "%s grows: %s from %.0f to %.0f",
                         name,
                         measure.title,
-                        median(early),
-                        median(late)));
+                        measure.level(early),
+                        measure.level(late)));
             }
         }));
         return growing;
@@ -183,10 +202,6 @@ final class Measurements {
             }
         }
         return values;
-    }
-
-    private static double median(List<Double> values) {
-        return values.stream().sorted(Comparator.naturalOrder()).toList().get(values.size() / 2);
     }
 
     /** Writes a picture with all curves, and the values beside it. */

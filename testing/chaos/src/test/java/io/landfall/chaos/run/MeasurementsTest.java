@@ -12,6 +12,12 @@ class MeasurementsTest {
     private static final List<Double> BURSTS = values(187, 66, 67, 65, 67, 78, 67, 65, 73, 171, 192, 187);
 
     @Test
+    void aSmallLeakOfThreadsShowsBelowTheBursts() {
+        assertThat(Measure.THREADS.grows(BURSTS, values(97, 96, 187, 98, 97, 99, 96, 98, 97, 201, 97, 98)))
+                .isTrue();
+    }
+
+    @Test
     void threadsThatComeAndGoAreNoGrowth() {
         assertThat(Measure.THREADS.grows(BURSTS, values(67, 183, 188, 187, 192, 185, 67, 67, 206, 185, 186, 65)))
                 .isFalse();
