@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.layout.Reading;
-import io.landfall.rows.stored.PackedBytes;
+import ;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
