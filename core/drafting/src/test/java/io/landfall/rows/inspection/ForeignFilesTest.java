@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.reading.layout.Reading;
-import ;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -95,11 +97,14 @@ class ForeignFilesTest {
     @Test
     void refusesAnArchiveInAnArchiveAsSuch() throws IOException {
         byte[] sevenZip = {'7', 'z', (byte) 0xBC, (byte) 0xAF, 0x27, 0x1C, 0, 4, 0, 1, 2, 0, 0, 3, 0, 0};
-        byte[] packed = PackedBytes.gzip(sevenZip);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(packed)) {
+            gzip.write(sevenZip);
+        }
         DatasetContract contract = Reading.draft(Reading.file("a.csv", Reading.utf8("item,count\nash,4\n")))
                 .contract();
 
-        assertThatThrownBy(() -> Reading.of(contract, packed, Map.of()))
+        assertThatThrownBy(() -> Reading.of(contract, packed.toByteArray(), Map.of()))
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
                         refusal -> assertThat(refusal.reason()).isEqualTo("nested"));
