@@ -329,17 +329,7 @@ class QuietChatTest {
     }
 
     private void commit(Change.Cause cause, List<HeldChange> held, List<Long> settled) {
-        files.history.commit(new Change(
-                files.history.state.number() + 1,
-                cause,
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Effect.NONE,
-                Optional.of(new Closing(List.of(), List.of(), held, settled))));
+        files.history.commit(cause, new Closing(List.of(), List.of(), held, settled));
         offices.lone.job.follow(Offices.DATASET);
     }
 

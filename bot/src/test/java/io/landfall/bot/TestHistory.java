@@ -123,9 +123,16 @@ final class TestHistory {
 
     /** Commits a closed period in any state, with the changes that wait for it. */
     void close(ClosedPeriod period, HeldChange... held) {
+        commit(
+                new Change.Cause(Change.Kind.CLOSING, "", period.at(), period.by(), Message.NONE, 0),
+                new Closing(List.of(period), List.of(), List.of(held), List.of()));
+    }
+
+    /** Commits a change of the closings, which changes no row. */
+    void commit(Change.Cause cause, Closing closing) {
         commit(new Change(
                 state.number() + 1,
-                new Change.Cause(Change.Kind.CLOSING, "", period.at(), period.by(), Message.NONE, 0),
+                cause,
                 "",
                 List.of(),
                 List.of(),
@@ -133,7 +140,7 @@ final class TestHistory {
                 List.of(),
                 List.of(),
                 Effect.NONE,
-                Optional.of(new Closing(List.of(period), List.of(), List.of(held), List.of()))));
+                Optional.of(closing)));
     }
 
     Change commit(Change change) {
