@@ -61,6 +61,16 @@ class SortedHeaderTest {
     }
 
     @Test
+    void aFewLinesBelowATitleOrWithABalanceAreParticulars() throws IOException {
+        assertThat(Reading.recommended(ASK, "Account 4711\n" + BODY + HEADER + BODY)
+                        .rows())
+                .isEqualTo(ROWS);
+        assertThat(Reading.recommended(ASK, BODY.replace("South", "Opening balance") + HEADER + BODY)
+                        .rows())
+                .isEqualTo(ROWS);
+    }
+
+    @Test
     void aFewNamesWithOneValueAreRowsOnlyIfNoneFollowTheHeader() throws IOException {
         assertThat(Reading.of(PAIRS, "Year,2026\nMonth,3\nShop,12\nItem,Pieces\nTea,4\n")
                         .rows())

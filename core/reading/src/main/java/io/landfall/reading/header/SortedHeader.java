@@ -3,6 +3,7 @@ package io.landfall.reading.header;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.RowLabels;
 import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.Remarks;
@@ -21,7 +22,7 @@ public final class SortedHeader {
     /** Fewer lines above a header may be the record of an account, or the factors of channels. The audit reports their figures. */
     private static final int MIN_ROWS_ABOVE = 3;
 
-    /** So many lines with a name and one value, such as {@code Station,27612}, may be the settings above a table. */
+    /** So many lines may be the particulars above a table: pairs such as {@code Station,27612}, balances, or any below a title. */
     private static final int MAX_SETTINGS = 12;
 
     /** Limits the search in a large text that has no header at all. */
@@ -48,8 +49,10 @@ public final class SortedHeader {
                 .dropWhile(row -> 2 * row.filled() <= header.filled())
                 .toList();
         int titles = found.titles().size() - above.size();
+        boolean arePairs = above.stream().allMatch(row -> row.filled() <= 2 && CellKind.of(row, 0) == CellKind.TEXT);
+        boolean hasBalance = above.stream().flatMap(row -> row.texts().stream()).anyMatch(RowLabels::namesBalance);
         boolean mayBeSettings = above.size() <= MAX_SETTINGS
-                && above.stream().allMatch(row -> row.filled() <= 2 && CellKind.of(row, 0) == CellKind.TEXT)
+                && (arePairs || hasBalance || titles > 0)
                 && found.below().stream().anyMatch(row -> row.filled() > 0);
         return !mayBeSettings && areRows(above, header, found.names())
                 ? Frame.of(found.rows(), titles, titles).withNames(found.names())
