@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 final class MovedAmounts {
 
-    /** So many rows before a place, and after it, show a change of the columns. */
+    /** So many rows before a place, and after it, show a change of the columns. Fewer may end the table. */
     private static final int ROWS_BEFORE = 5;
 
     private static final int ROWS_AFTER = 3;
@@ -98,13 +98,14 @@ final class MovedAmounts {
 
     /** Whether the amounts end before a row, and a column nearby changes from words to numbers. That row may be a header. */
     private boolean areTextsFrom(int row) {
-        int end = row + 1 + ROWS_AFTER;
-        if (end > rows.size() || !IntStream.range(row + 1, end).allMatch(after -> Double.isNaN(amounts[after]))) {
+        int end = Math.min(rows.size(), row + 1 + ROWS_AFTER);
+        int first = Math.min(row + 1, end - 1);
+        if (!IntStream.range(first, end).allMatch(after -> Double.isNaN(amounts[after]))) {
             return false;
         }
         return IntStream.range(Math.max(0, amount - MAX_DISTANCE), Math.min(fields.size(), amount + MAX_DISTANCE + 1))
                 .filter(field -> fields.get(field).type() == Field.Type.TEXT)
-                .anyMatch(field -> IntStream.range(row + 1, end).allMatch(after -> isNumber(rows.text(after, field)))
+                .anyMatch(field -> IntStream.range(first, end).allMatch(after -> isNumber(rows.text(after, field)))
                         && IntStream.range(row - ROWS_BEFORE, row)
                                 .mapToObj(before -> rows.text(before, field))
                                 .noneMatch(text -> text.isBlank() || isNumber(text)));

@@ -257,6 +257,8 @@ debts|9870|8760|7650
         String first = "Name|Kind|Amount#\na|oil|17.35\nb|rye|410.2\nc|oil|97.13\nd|tea|13.38\ne|rye|6.06\n";
 
         assertThat(faults(first + "f|71.5|\ng|208.19|\nh|3.4|\ni|55|")).containsExactly("MOVED [7]");
+        assertThat(faults(first + "f|71.5|\ng|208.19|\nh|3.4|")).containsExactly("MOVED [7]");
+        assertThat(faults(first + "f|71.5|")).containsExactly("MOVED [7]");
         assertThat(faults(first + "f|tea|\ng|rye|\nh|oil|\ni|tea|")).isEmpty();
         assertThat(faults(first.replace("tea", "404") + "f|71|\ng|208|\nh|3|\ni|55|"))
                 .isEmpty();
