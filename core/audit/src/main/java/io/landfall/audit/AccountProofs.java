@@ -59,6 +59,9 @@ final class AccountProofs {
                         below.subList(0, Math.min(MAX_LINES, below.size())));
             }
         }
+        for (int column = 0; column < Math.min(MAX_COLUMNS, rows.figureFields.length); column++) {
+            new TurnoverProofs(rows, column, byPlace).proven().forEach(AccountProofs::accept);
+        }
         Optional.ofNullable(byPlace.get(rows.slots())).ifPresent(last -> proveTotal(last.get(last.size() - 1)));
     }
 

@@ -1,9 +1,11 @@
 package io.landfall.audit;
 
+import io.landfall.format.value.SideWords;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A field of a table, and what the contract stores of it.
@@ -17,6 +19,8 @@ public record Field(String name, Type type, int amount, BigDecimal factor, List<
 
     /** A field that no column reads. */
     public static final Field UNREAD = new Field("", Type.UNREAD, -1, BigDecimal.ONE);
+
+    private static final int SIDE_SAMPLE = 20;
 
     public Field {
         renamedLines = List.copyOf(renamedLines);
@@ -39,6 +43,15 @@ public record Field(String name, Type type, int amount, BigDecimal factor, List<
     /** Whether it says what a row is about. */
     boolean identifies() {
         return type == Type.TEXT || type == Type.DATE;
+    }
+
+    /** The field that says debit or credit in the first rows, or -1. */
+    static int ofSides(List<Field> fields, Rows rows) {
+        return IntStream.of(where(fields, field -> field.type() == Type.TEXT))
+                .filter(field -> SideWords.fill(
+                        IntStream.range(0, Math.min(rows.size(), SIDE_SAMPLE)).mapToObj(row -> rows.text(row, field))))
+                .findFirst()
+                .orElse(-1);
     }
 
     static int[] where(List<Field> fields, Predicate<Field> test) {

@@ -1,5 +1,6 @@
 package io.landfall.audit;
 
+import io.landfall.format.record.Row;
 import io.landfall.format.value.SideWords;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,7 +19,6 @@ final class ReadRows {
     private static final int MAX_COMPARED_CELLS = 100_000;
     private static final int MAX_COLUMNS = 64;
     private static final int MAX_CELLS = 2_000_000;
-    private static final int SIDE_SAMPLE = 20;
     private static final int MAX_GAP = 4;
 
     /** The fields of figures that are added up. An index into it is a <em>column</em>. */
@@ -57,11 +57,7 @@ final class ReadRows {
     void add(Rows rows) {
         double[][] numbers = IntStream.of(figureFields).mapToObj(rows::numbers).toArray(double[][]::new);
         if (count == 0) {
-            sideField = IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
-                    .filter(field -> SideWords.fill(IntStream.range(0, Math.min(rows.size(), SIDE_SAMPLE))
-                            .mapToObj(row -> rows.text(row, field))))
-                    .findFirst()
-                    .orElse(-1);
+            sideField = Field.ofSides(fields, rows);
         }
         for (int row = 0; row < rows.size(); row++) {
             int line = Math.toIntExact(rows.line(row));
@@ -141,6 +137,11 @@ final class ReadRows {
 
     boolean hasSides() {
         return sideField >= 0;
+    }
+
+    /** -1 or 1 if a line says debit or credit; otherwise 0. */
+    int side(Row row) {
+        return hasSides() ? SideWords.signOf(row.text(sideField)) : 0;
     }
 
     boolean isDebit(int slot) {

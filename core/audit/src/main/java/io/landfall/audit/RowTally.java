@@ -7,6 +7,8 @@ import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,8 +57,9 @@ public record RowTally(
         List<Finding> faults = new ArrayList<>();
         boolean isLast = rowsBefore + rows.size() >= rowsOfTable;
         if (columns.mayHaveSums()) {
-            twice(without(new Twice(rows, fields, rowsOfTable).find(), isDecided))
-                    .ifPresent(faults::add);
+            SortedSet<Long> sums = new TreeSet<>(new Twice(rows, fields, rowsOfTable).find());
+            sums.addAll(StoredTurnovers.in(rows, fields, rowsOfTable));
+            twice(without(List.copyOf(sums), isDecided)).ifPresent(faults::add);
             MovedAmounts.in(rows, fields).ifPresent(faults::add);
         }
         List<Long> foreign = without(ForeignRows.in(rows, fields, rowsBefore == 0), isDecided);

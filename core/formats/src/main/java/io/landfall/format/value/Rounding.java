@@ -13,6 +13,8 @@ public final class Rounding {
     private static final int MIN_ROUNDED_MEAN = 20;
     private static final int MAX_ROUNDED_PARTS = 300;
 
+    private static final double CENT = 0.01;
+
     private Rounding() {}
 
     /**
@@ -36,6 +38,17 @@ public final class Rounding {
             cents /= 10;
         }
         return cents == 0 ? 0 : Math.log10((double) cents);
+    }
+
+    /** Whether an amount is a sum of so many parts in cents, but for its sign and for rounding. */
+    public static boolean isSumInCents(double amount, double sum, long parts) {
+        return Math.abs(Math.abs(amount) - Math.abs(sum)) < tolerance(sum, parts > 1 ? parts : 0, CENT, CENT);
+    }
+
+    /** Those {@linkplain #digits digits} of an amount that a sum of either sign has too. */
+    public static double agreeingDigits(double amount, double sum) {
+        double off = Math.abs(Math.abs(amount) - Math.abs(sum));
+        return Math.max(0, digits(amount) - Math.log10(1 + 2 * Math.rint(off / CENT)));
     }
 
     /** Whether two sums of at most so many rounded amounts are equal, with more digits than chance or a round budget explains. */

@@ -176,6 +176,7 @@ final class Body {
         isAtStart = false;
         figures.add(signs.read(row, line), time < 0 ? 0 : row.text(time).hashCode());
         figures.setSideOfLast(signs.side(row));
+        figures.setPurposeOfLast(signs.purpose(row));
         lines.add(line);
         if (lines.size() <= frame.below().size() || (line.isLabelled() && rows.size() < MAX_HELD)) {
             rows.put(row.line(), row);

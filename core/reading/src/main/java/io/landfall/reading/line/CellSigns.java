@@ -129,6 +129,17 @@ final class CellSigns {
         return false;
     }
 
+    /** The texts of a payment, for {@link Figures#setPurposeOfLast}. */
+    int purpose(Row row) {
+        int hash = 0;
+        for (int at = 0; mayBePayments && at < naming.length; at++) {
+            if (kinds[naming[at]] == CellKind.TEXT && naming[at] != sideField) {
+                hash = row.text(naming[at]).chars().reduce(hash, Figures::purposeWith);
+            }
+        }
+        return hash;
+    }
+
     /** See {@link Figures#side}. */
     int side(Row row) {
         return sideField < 0 ? 0 : SideWords.signOf(row.text(sideField));

@@ -7,6 +7,7 @@ import io.landfall.reading.sum.Clues;
 import io.landfall.reading.sum.Figures;
 import io.landfall.reading.sum.Sum;
 import io.landfall.reading.sum.SumFinder;
+import io.landfall.reading.sum.Turnovers;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
@@ -70,7 +71,7 @@ final class Evidence implements Clues {
         this.areNamelessRare = 10 * body.count(Sign.NO_NAME) < lines.size();
     }
 
-    /** Finds the balances that a bank writes like payments. If most lines are called a balance, they are the rows of the table. */
+    /** Finds the balances and turnovers that a bank writes like payments. If most lines are called a balance, they are the rows of the table. */
     private void signBalances() {
         if (2 * body.count(Sign.BALANCE_WORD) > lines.size() + MAX_QUIET_BALANCES) {
             lines.forEach(line -> line.set(Sign.BALANCE_WORD, false));
@@ -89,7 +90,15 @@ final class Evidence implements Clues {
             if (proven.stream().anyMatch(line -> line.isUsual() && !line.isFixed)) {
                 proven.forEach(line -> line.set(Sign.BALANCE, true));
             }
+            signTurnovers();
         }
+    }
+
+    /** The file asks about a turnover that is wrong. */
+    private void signTurnovers() {
+        Turnovers.Found found = Turnovers.in(body.figures, index -> lines.get(index).isFixed, this::isIgnored);
+        found.proven().stream().forEach(index -> lines.get(index).set(Sign.BALANCE, true));
+        found.doubted().stream().mapToObj(lines::get).forEach(line -> line.set(Sign.BALANCE_WORD, !line.isLabelled()));
     }
 
     /** Whether the usual lines of a table are rows whatever their numbers are. */

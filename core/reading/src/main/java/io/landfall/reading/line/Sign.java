@@ -60,7 +60,7 @@ public enum Sign {
     /** Its word of totals is likely part of a name, as in "Total Energy Ltd" and "Lump sum". */
     USUAL_NAME(-1, 0, 0),
     STATISTIC_WORD(1.8, 0, 0),
-    /** It has all cells of a payment, and is called an opening or a closing balance. Without proof, the file asks. */
+    /** It has all cells of a payment, and is called a balance, or as proven turnovers are. Without proof, the file asks. */
     BALANCE_WORD(0, 0, 12),
     /** The next line says "of which", so this one is the item. */
     ABOVE_ITS_PART(-20, 0, 0),

@@ -23,7 +23,7 @@ import java.util.function.IntPredicate;
  * called balances. A file may have several such statements, one below the other, and below them a total of the whole column.
  */
 public final class Accounts {
-    private static final int MAX_COLUMNS = 4;
+    static final int MAX_COLUMNS = 4;
     private static final double HALF_CENT = 0.005;
 
     /** The digits that the sums need together. */

@@ -36,6 +36,7 @@ public final class Figures {
     private final BitSet credits = new BitSet();
     private long[] times = new long[0];
     private int[] rows = new int[0];
+    private int[] purposes = new int[0];
     private int size;
     private boolean isFolded;
     private boolean hasOrderedTimes = true;
@@ -66,6 +67,7 @@ public final class Figures {
             Arrays.setAll(values, column -> Arrays.copyOf(values[column], capacity));
             times = Arrays.copyOf(times, capacity);
             rows = Arrays.copyOf(rows, capacity);
+            purposes = Arrays.copyOf(purposes, capacity);
         }
     }
 
@@ -91,6 +93,20 @@ public final class Figures {
         if (side != 0) {
             (side < 0 ? debits : credits).set(size - 1);
         }
+    }
+
+    public void setPurposeOfLast(int purpose) {
+        purposes[size - 1] = purpose;
+    }
+
+    /** Adds a character or byte of a text to a {@linkplain #purpose purpose}. Digits don't count, since a text may name its day. */
+    public static int purposeWith(int purpose, int letter) {
+        return letter >= '0' && letter <= '9' ? purpose : 31 * purpose + letter;
+    }
+
+    /** Equal for payments with the same texts beside their side. */
+    int purpose(int line) {
+        return purposes[line];
     }
 
     public boolean hasSides() {
@@ -157,6 +173,10 @@ public final class Figures {
             }
         }
         return false;
+    }
+
+    boolean hasNegative(int column) {
+        return Arrays.stream(values[column], 0, size).anyMatch(value -> value < 0);
     }
 
     /** Equal for lines with the same numbers. */

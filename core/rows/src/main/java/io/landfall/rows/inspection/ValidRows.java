@@ -10,6 +10,7 @@ import io.landfall.reading.sum.Accounts;
 import io.landfall.reading.sum.Clues;
 import io.landfall.reading.sum.Figures;
 import io.landfall.reading.sum.SumFinder;
+import io.landfall.reading.sum.Turnovers;
 import io.landfall.rows.batch.ColumnVector;
 import io.landfall.rows.batch.TypedBatch;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,9 @@ final class ValidRows {
     private static final int FIRST_LABELS = 5_000;
 
     private static final int LAST_LABELS = 3;
+
+    /** So much of a text distinguishes a turnover from the payments. */
+    private static final int MAX_PURPOSE_BYTES = 24;
 
     private final List<Column> columns;
     private final List<CellKind> kinds;
@@ -71,8 +75,11 @@ final class ValidRows {
     /** The screen of the rows has looked for the names of balances. */
     private boolean hasTurnovers() {
         return (side >= 0 || kinds.contains(CellKind.TIME))
-                && !Accounts.in(figures, line -> false, line -> false, any -> true)
-                        .isEmpty();
+                && !(Accounts.in(figures, line -> false, line -> false, any -> true)
+                                .isEmpty()
+                        && Turnovers.in(figures, line -> false, line -> false)
+                                .proven()
+                                .isEmpty());
     }
 
     private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {
@@ -111,6 +118,13 @@ final class ValidRows {
         }
         figures.reserve((int) Math.min(rows, figures.limit()) - figures.size());
         int limit = figures.limit();
+        boolean mayHaveTurnovers = rows <= limit && (side >= 0 || time >= 0);
+        List<ColumnVector.Texts> purposes = IntStream.range(0, mayHaveTurnovers ? kinds.size() : 0)
+                .filter(column -> kinds.get(column) == CellKind.TEXT && column != side)
+                .mapToObj(batch::column)
+                .filter(ColumnVector.Texts.class::isInstance)
+                .map(ColumnVector.Texts.class::cast)
+                .toList();
         for (int n = 0; n < batch.selected(); n++) {
             int row = batch.selectedRow(n);
             for (int column = 0; column < cells.length; column++) {
@@ -121,7 +135,20 @@ final class ValidRows {
             }
             figures.add(cells, time < 0 ? 0 : (long) value(batch.column(time), row));
             figures.setSideOfLast(side < 0 ? 0 : SideWords.signOf(text(batch, n, side)));
+            figures.setPurposeOfLast(purpose(purposes, row));
         }
+    }
+
+    private static int purpose(List<ColumnVector.Texts> texts, int row) {
+        int purpose = 0;
+        for (ColumnVector.Texts column : texts) {
+            int start = column.start(row);
+            int end = column.isMissing(row) ? start : start + Math.min(column.length(row), MAX_PURPOSE_BYTES);
+            for (int at = start; at < end; at++) {
+                purpose = Figures.purposeWith(purpose, column.bytes()[at]);
+            }
+        }
+        return purpose;
     }
 
     private static double value(ColumnVector vector, int row) {

@@ -1,0 +1,251 @@
+package io.landfall.reading.sum;
+
+import io.landfall.format.value.RecurringAmounts;
+import io.landfall.format.value.Rounding;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the lines that give each day, page or month of an account the turnover of a side, or the difference of both. They are no sums of
+ * the column as it is written, so {@link SumFinder} misses them:
+ *
+ * <pre>
+ * 04.03.;Rent;70.00;D
+ * 04.03.;Fee;25.00;C
+ * 04.03.;Turnover;45.00;D
+ * </pre>
+ *
+ * Payments often add up to each other. So the lines with the same {@linkplain Figures#purpose purpose} are judged together, and most of them
+ * must agree with the payments between them. A payment that settles the others is on the opposite side, and does not agree.
+ * {@link Accounts} finds the end of a whole statement, with its balances.
+ */
+public final class Turnovers {
+    /** The digits that the lines need together, beside those of the number of purposes. */
+    private static final double BEYOND_CHANCE = 7;
+
+    /** Fewer suffice for lines that lack the side which the payments have. */
+    private static final double BEYOND_CHANCE_WITHOUT_SIDE = 4;
+
+    /** Those of days, and those of months. */
+    private static final int MAX_LEVELS = 2;
+
+    private final Figures figures;
+    private final int column;
+
+    /** The lines with a figure. An index into it is a <em>place</em>. */
+    private final int[] lines;
+
+    /** What came in and went out above each place. */
+    private final double[] in;
+
+    private final double[] out;
+    private final RecurringAmounts amounts;
+
+    /**
+     * Sets of lines.
+     *
+     * @param doubted those that have the purpose of proven ones, and don't agree with their payments
+     */
+    public record Found(BitSet proven, BitSet doubted) {}
+
+    /** The places that agree with their payments, and how much that proves. */
+    private static final class Agreement {
+        private final List<Integer> places = new ArrayList<>();
+        private double digits;
+        private int provingGroups;
+
+        /** Whether they are no plain sums, which are left to {@link SumFinder}. */
+        private boolean needsSides;
+    }
+
+    private Turnovers(Figures figures, int column, IntPredicate isSkipped) {
+        this.figures = figures;
+        this.column = column;
+        this.lines = IntStream.range(0, figures.size())
+                .filter(line -> !Double.isNaN(figures.value(line, column)) && !isSkipped.test(line))
+                .toArray();
+        this.in = new double[lines.length + 1];
+        this.out = new double[lines.length + 1];
+        double[] values = new double[lines.length];
+        for (int place = 0; place < lines.length; place++) {
+            values[place] = value(place);
+            double amount = figures.hasSides() ? values[place] : Math.abs(values[place]);
+            in[place + 1] = in[place] + (side(place) > 0 ? amount : 0);
+            out[place + 1] = out[place] + (side(place) < 0 ? amount : 0);
+        }
+        this.amounts = new RecurringAmounts(values, values.length);
+    }
+
+    /**
+     * Searches the first columns that have sides or signs.
+     *
+     * @param isRow whether a line is known to be a row
+     * @param isSkipped whether it is neither a payment nor a turnover, as a balance is
+     */
+    public static Found in(Figures figures, IntPredicate isRow, IntPredicate isSkipped) {
+        Found found = new Found(new BitSet(), new BitSet());
+        for (int column = 0; column < Math.min(Accounts.MAX_COLUMNS, figures.columns()); column++) {
+            if (figures.isFolded() || !(figures.hasSides() || figures.hasNegative(column))) {
+                continue;
+            }
+            BitSet taken = new BitSet();
+            Turnovers rest = new Turnovers(figures, column, isSkipped);
+            for (int level = 0; level < MAX_LEVELS && rest.findByPurpose(isRow, found); level++) {
+                taken.or(found.proven);
+                taken.or(found.doubted);
+                rest = new Turnovers(figures, column, isSkipped.or(taken::get));
+            }
+            rest.findWithoutSide(isRow, found);
+        }
+        found.doubted.andNot(found.proven);
+        return found;
+    }
+
+    /** Returns whether it found some. */
+    private boolean findByPurpose(IntPredicate isRow, Found found) {
+        Map<Integer, List<Integer>> byPurpose = new HashMap<>();
+        for (int place = 0; place < lines.length; place++) {
+            if (!isRow.test(lines[place])) {
+                byPurpose
+                        .computeIfAbsent(purpose(place), any -> new ArrayList<>())
+                        .add(place);
+            }
+        }
+        double tries = Math.log10(Math.max(1, byPurpose.size()));
+        boolean hasFound = false;
+        for (List<Integer> same : byPurpose.values()) {
+            if (same.size() > 1) {
+                int[] places = withNeighbours(same, byPurpose);
+                boolean lackSides = IntStream.of(places).allMatch(this::lacksSide);
+                double least = lackSides ? BEYOND_CHANCE_WITHOUT_SIDE : BEYOND_CHANCE + tries;
+                hasFound |= take(places, agreement(places, false), least, found)
+                        || take(places, agreement(places, true), least, found);
+            }
+        }
+        return hasFound;
+    }
+
+    /** Each turnover may have a text of its own. Adds the lines of the purposes that mostly stand directly below these. */
+    private int[] withNeighbours(List<Integer> same, Map<Integer, List<Integer>> byPurpose) {
+        List<Integer> all = new ArrayList<>(same);
+        for (int distance = 1; distance <= 2; distance++) {
+            Map<Integer, Integer> counts = new HashMap<>();
+            for (int place : same) {
+                int below = place + distance;
+                if (below < lines.length
+                        && purpose(below) != purpose(place)
+                        && figures.time(lines[below]) == figures.time(lines[place])) {
+                    counts.merge(purpose(below), 1, Integer::sum);
+                }
+            }
+            counts.forEach((purpose, count) -> {
+                List<Integer> others = byPurpose.getOrDefault(purpose, List.of());
+                if (count > 1 && 2 * count >= Math.max(same.size(), others.size())) {
+                    all.addAll(others);
+                }
+            });
+        }
+        return all.stream().mapToInt(place -> place).sorted().distinct().toArray();
+    }
+
+    private boolean take(int[] places, Agreement agreement, double least, Found found) {
+        boolean isProven = agreement.needsSides
+                && agreement.digits >= least
+                && (agreement.provingGroups > 1 || lacksSide(places[0]))
+                && 3 * agreement.places.size() >= 2 * places.length;
+        if (isProven) {
+            IntStream.of(places).forEach(place -> found.doubted.set(lines[place]));
+            agreement.places.forEach(place -> found.proven.set(lines[place]));
+        }
+        return isProven;
+    }
+
+    /** Compares each run of some places with the payments above it, or below it. */
+    private Agreement agreement(int[] places, boolean areHeads) {
+        Agreement agreement = new Agreement();
+        int first = 0;
+        for (int next = 1; next <= places.length; next++) {
+            if (next == places.length || places[next] > places[next - 1] + 1) {
+                int from = places[first];
+                int to = places[next - 1] + 1;
+                if (areHeads) {
+                    compare(from, to, to, next == places.length ? lines.length : places[next], agreement);
+                } else {
+                    compare(from, to, first == 0 ? 0 : places[first - 1] + 1, from, agreement);
+                }
+                first = next;
+            }
+        }
+        return agreement;
+    }
+
+    /** A line without a side needs no others of its kind. It has the payments since the last such line, or all above it. */
+    private void findWithoutSide(IntPredicate isRow, Found found) {
+        int start = 0;
+        int end = 0;
+        for (int place = 0; place < lines.length; place++) {
+            if (!lacksSide(place)) {
+                start = end < place ? place : start;
+                end = place + 1;
+            } else if (!isRow.test(lines[place])) {
+                for (int from : new int[] {start, 0}) {
+                    Agreement agreement = new Agreement();
+                    compare(place, place + 1, from, end, agreement);
+                    if (agreement.needsSides && agreement.digits >= BEYOND_CHANCE_WITHOUT_SIDE) {
+                        found.proven.set(lines[place]);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Compares the places {@code from} to before {@code to} with the payments {@code start} to before {@code end}. */
+    private void compare(int from, int to, int start, int end, Agreement agreement) {
+        double came = in[end] - in[start];
+        double went = out[end] - out[start];
+        int parts = end - start;
+        // With signs, a positive sum of the negative payments is a refund, unless the other turnover stands beside it.
+        boolean mayLoseSign = !figures.hasSides()
+                && IntStream.range(from, to).anyMatch(place -> side(place) >= 0 && has(place, came, parts));
+        double digits = 0;
+        for (int place = from; place < to && parts > 0; place++) {
+            int side = side(place);
+            boolean isIn = side >= 0 && has(place, came, parts);
+            boolean isOut = (side <= 0 || mayLoseSign) && has(place, went, parts);
+            if (isIn || isOut || (side * (came - went) >= 0 && has(place, came - went, parts))) {
+                agreement.places.add(place);
+                if (amounts.count(value(place)) == 1) {
+                    digits += Rounding.agreeingDigits(value(place), isIn ? came : isOut ? went : came - went);
+                    agreement.needsSides |= came != 0 && went != 0 && (figures.hasSides() || isIn || isOut);
+                }
+            }
+        }
+        agreement.digits += digits;
+        agreement.provingGroups += digits > 0 ? 1 : 0;
+    }
+
+    private boolean has(int place, double sum, int parts) {
+        return Rounding.isSumInCents(value(place), sum, parts);
+    }
+
+    private double value(int place) {
+        return figures.value(lines[place], column);
+    }
+
+    private int purpose(int place) {
+        return figures.purpose(lines[place]);
+    }
+
+    private int side(int place) {
+        return figures.hasSides() ? figures.side(lines[place]) : (int) Math.signum(value(place));
+    }
+
+    private boolean lacksSide(int place) {
+        return figures.hasSides() && figures.side(lines[place]) == 0;
+    }
+}
