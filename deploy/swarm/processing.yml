@@ -45,7 +45,9 @@ services:
     environment:
       <<: *settings
       # With passive connections, two processes that call each other at the same moment can stay deaf to each other.
-      FLINK_ENV_JAVA_OPTS: -XX:TieredStopAtLevel=1 -Dpekko.remote.classic.use-passive-connections=off
+      # Pekko allows 10 s for its start. That is too short while all services start at once, and the swarm would roll back.
+      FLINK_ENV_JAVA_OPTS: >-
+        -XX:TieredStopAtLevel=1 -Dpekko.remote.classic.use-passive-connections=off -Dpekko.remote.classic.startup-timeout=120s
     # The swarm resolves its name only after a check has passed.
     healthcheck: {interval: 2s, retries: 30}
     deploy:
@@ -66,7 +68,8 @@ services:
       - {type: tmpfs, target: /tmp}
     environment:
       <<: *settings
-      FLINK_ENV_JAVA_OPTS: -Djava.io.tmpdir=/data/tmp -Dpekko.remote.classic.use-passive-connections=off
+      FLINK_ENV_JAVA_OPTS: >-
+        -Djava.io.tmpdir=/data/tmp -Dpekko.remote.classic.use-passive-connections=off -Dpekko.remote.classic.startup-timeout=120s
     deploy:
       mode: global
       endpoint_mode: dnsrr
