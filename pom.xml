@@ -59,7 +59,7 @@
     <templates.phase>generate-sources</templates.phase>
 
     <flink.version>2.3.0</flink.version>
-    <flink.kafka.version>5.0.0-2.2</flink.kafka.version>
+    <flink.kafka.version>5.1.0-2.3</flink.kafka.version>
     <kafka.version>4.4.0</kafka.version>
     <!-- Flink's connector uses inner parts of the client, which differ from release to release. -->
     <flink.kafka.client.version>4.2.1</flink.kafka.client.version>
@@ -817,7 +817,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
