@@ -1,5 +1,6 @@
 package io.landfall.audit;
 
+import static io.landfall.audit.TypedTable.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -25,13 +26,6 @@ class AuditTest {
             pear|19|203.77
             fig|5|61.06
             """;
-
-    private static List<String> faults(String table) throws IOException {
-        return new TypedTable(table)
-                .audit(Decided.NOTHING).faults().stream()
-                        .map(fault -> fault.kind() + " " + fault.lines())
-                        .toList();
-    }
 
     @ParameterizedTest
     @ValueSource(

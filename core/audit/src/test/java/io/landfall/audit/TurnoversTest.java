@@ -1,10 +1,9 @@
 package io.landfall.audit;
 
+import static io.landfall.audit.TypedTable.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.audit.AuditedTable.Decided;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,13 +24,6 @@ class TurnoversTest {
             2026-03-05|Glue|114.28|D
             %s2026-03-05|Day|%s
             """;
-
-    private static List<String> faults(String table) throws IOException {
-        return new TypedTable(table)
-                .audit(Decided.NOTHING).faults().stream()
-                        .map(fault -> fault.kind() + " " + fault.lines())
-                        .toList();
-    }
 
     @ParameterizedTest
     @CsvSource({"775.08|, -252.17|", "-775.08|, 252.17|", "775.08|C, 252.17|D", "515.02|D, 1064.83|D"})

@@ -40,6 +40,14 @@ class TypedTable implements Rows {
         }
     }
 
+    /** The kind and the lines of each fault of a table about which no one has decided anything. */
+    static List<String> faults(String text) throws IOException {
+        return new TypedTable(text)
+                .audit(AuditedTable.Decided.NOTHING).faults().stream()
+                        .map(fault -> fault.kind() + " " + fault.lines())
+                        .toList();
+    }
+
     private static Row row(int line, String text) {
         return new Row(line, List.of(text.split("\\|", -1)));
     }

@@ -28,7 +28,7 @@ class BankBalancesTest {
     private static final List<String> DETAILS = List.of("Timber", "Invoice 12", "Paint", "Invoice 13", "Nails");
 
     /** Fails if the file asks, or if a check does not hold. */
-    private static List<String> details(String text) throws IOException {
+    static List<String> details(String text) throws IOException {
         DatasetContract contract =
                 Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
         Reading reading = Reading.of(contract, text);

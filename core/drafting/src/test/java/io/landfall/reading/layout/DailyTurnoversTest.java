@@ -1,9 +1,9 @@
 package io.landfall.reading.layout;
 
+import static io.landfall.reading.layout.BankBalancesTest.details;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.reading.Check;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -46,16 +46,6 @@ class DailyTurnoversTest {
                             .collect(Collectors.joining()));
         }
         return text.toString();
-    }
-
-    /** Fails if the file asks, or if a check does not hold. */
-    private static List<String> details(String text) throws IOException {
-        DatasetContract contract =
-                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
-        Reading reading = Reading.of(contract, text);
-        assertThat(reading.trial().layout().orElseThrow().checks())
-                .noneMatch(check -> check.state() == Check.State.FAILS);
-        return reading.rows().stream().map(row -> row.split("\\|", -1)[1]).toList();
     }
 
     @ParameterizedTest
