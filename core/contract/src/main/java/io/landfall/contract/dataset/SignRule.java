@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import io.landfall.contract.internal.words.WordLists;
 import io.landfall.contract.message.Message;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -65,9 +66,10 @@ public record SignRule(String column, List<String> negative, List<String> positi
         return words.stream().map(SignRule::normalised).anyMatch(word::equals);
     }
 
-    /** A text as it is compared: in lower case, without spaces around it and without a dot at its end. */
+    /** A text as it is compared: in plain lower-case letters, without spaces around it and without a dot at its end. */
     public static String normalised(String text) {
-        String word = WordLists.lower(text.replace('\u00A0', ' ').strip());
+        String word =
+                WordLists.lower(Normalizer.normalize(text, Normalizer.Form.NFKC).strip());
         return word.endsWith(".") ? word.substring(0, word.length() - 1) : word;
     }
 }

@@ -48,6 +48,14 @@ class DailyTurnoversTest {
         return text.toString();
     }
 
+    private static void assertAsksAbout(String text, int rows, String... lines) throws IOException {
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+
+        assertThat(Reading.question(contract, text).text().english()).contains(lines);
+        assertThat(Reading.recommended(contract, text).rows()).hasSize(rows);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "775.08;, -88.45;, -252.17;",
@@ -82,11 +90,8 @@ class DailyTurnoversTest {
     void asksAboutAWrongTurnoverAmongRightOnes() throws IOException {
         String text =
                 statement("775.08;K", "88.45;D", "252.17;D") + "2026-03-06;Tape;31.90;D\n2026-03-06;Käive;41.90;D\n";
-        DatasetContract contract =
-                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
 
-        assertThat(Reading.question(contract, text).text().english()).contains("14 (");
-        assertThat(Reading.recommended(contract, text).rows()).hasSize(9);
+        assertAsksAbout(text, 9, "14 (");
     }
 
     @Test
@@ -104,8 +109,31 @@ class DailyTurnoversTest {
     }
 
     @Test
-    void keepsASinglePaymentThatEqualsTheDifferenceOfTheOthers() throws IOException {
-        assertThat(details(statement("775.08;K", "", ""))).hasSize(9);
+    void asksAboutASingleLineThatEndsADayWithItsDifference() throws IOException {
+        assertAsksAbout(statement("775.08;K", "", ""), 8, "5 (");
+        assertAsksAbout(statement("", "", "434.46;K"), 8, "10 (");
+    }
+
+    @Test
+    void asksAboutAllTurnoversIfAMissingAmountLeavesTooFewThatAgree() throws IOException {
+        assertAsksAbout(statement("775.08;K", "", "252.17;D").replace("417.35", ""), 8, "5 (", "11 (");
+    }
+
+    @Test
+    void keepsAPaymentAmidItsDayThatEqualsTheDifferenceOfThoseAbove() throws IOException {
+        String text = statement("", "", "")
+                .replace("2026-03-05;Invoice 14", "2026-03-05;Boards;750.30;D\n2026-03-05;Invoice 14");
+
+        assertThat(details(text)).hasSize(9);
+    }
+
+    @Test
+    void knowsSidesInFullWidthLetters() throws IOException {
+        String text = statement("775.08;K", "88.45;D", "252.17;D")
+                .replace(";D\n", ";\uFF24\n")
+                .replace(";K\n", ";\uFF2B\n");
+
+        assertThat(details(text)).isEqualTo(DETAILS);
     }
 
     @Test

@@ -5,9 +5,12 @@ import io.landfall.format.value.Rounding;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +34,12 @@ public final class Turnovers {
     /** Fewer suffice for lines that lack the side which the payments have. */
     private static final double BEYOND_CHANCE_WITHOUT_SIDE = 4;
 
+    /** A single line that agrees with so many digits, beside those of the number of days, raises a question. */
+    private static final double RARE = 3;
+
+    /** Two turnovers and their difference. */
+    private static final int MAX_LINES = 3;
+
     /** Those of days, and those of months. */
     private static final int MAX_LEVELS = 2;
 
@@ -49,9 +58,13 @@ public final class Turnovers {
     /**
      * Sets of lines.
      *
-     * @param doubted those that have the purpose of proven ones, and don't agree with their payments
+     * @param doubted those that agree with their payments without others to confirm it, or that only have the purpose of turnovers
      */
-    public record Found(BitSet proven, BitSet doubted) {}
+    public record Found(BitSet proven, BitSet doubted) {
+        public boolean isEmpty() {
+            return proven.isEmpty() && doubted.isEmpty();
+        }
+    }
 
     /** The places that agree with their payments, and how much that proves. */
     private static final class Agreement {
@@ -101,6 +114,7 @@ public final class Turnovers {
                 rest = new Turnovers(figures, column, isSkipped.or(taken::get));
             }
             rest.findWithoutSide(isRow, found);
+            rest.doubtEdgesOfDays(isRow, found);
         }
         found.doubted.andNot(found.proven);
         return found;
@@ -137,9 +151,7 @@ public final class Turnovers {
             Map<Integer, Integer> counts = new HashMap<>();
             for (int place : same) {
                 int below = place + distance;
-                if (below < lines.length
-                        && purpose(below) != purpose(place)
-                        && figures.time(lines[below]) == figures.time(lines[place])) {
+                if (below < lines.length && purpose(below) != purpose(place) && time(below) == time(place)) {
                     counts.merge(purpose(below), 1, Integer::sum);
                 }
             }
@@ -204,6 +216,52 @@ public final class Turnovers {
         }
     }
 
+    /** A short statement has too few turnovers for a proof, above all if one of them is wrong. */
+    private void doubtEdgesOfDays(IntPredicate isRow, Found found) {
+        int[] edges = IntStream.rangeClosed(0, lines.length)
+                .filter(place -> place == 0 || place == lines.length || time(place) != time(place - 1))
+                .toArray();
+        double least = RARE + Math.log10(Math.max(1, edges.length - 1));
+        BitSet nearEdges = new BitSet();
+        Set<Integer> agreeing = new HashSet<>();
+        for (int day = 1; day < edges.length; day++) {
+            int start = edges[day - 1];
+            int end = edges[day];
+            for (int count = 1; count <= Math.min(MAX_LINES, end - start); count++) {
+                nearEdges.set(start + count - 1);
+                nearEdges.set(end - count);
+                agreeing.addAll(agreeing(end - count, end, start, end - count, least));
+                agreeing.addAll(agreeing(start, start + count, start + count, end, least));
+                if (end == lines.length) {
+                    agreeing.addAll(agreeing(end - count, end, 0, end - count, least));
+                }
+            }
+        }
+        if (agreeing.isEmpty()) {
+            return;
+        }
+        Set<Integer> purposes = agreeing.stream().map(this::purpose).collect(Collectors.toCollection(HashSet::new));
+        IntStream.range(0, lines.length)
+                .filter(place -> !nearEdges.get(place))
+                .forEach(place -> purposes.remove(purpose(place)));
+        IntStream.range(0, lines.length)
+                .filter(place ->
+                        (agreeing.contains(place) || purposes.contains(purpose(place))) && !isRow.test(lines[place]))
+                .forEach(place -> found.doubted.set(lines[place]));
+    }
+
+    /** Those of a run that agree with some payments. They must all have one purpose, or all agree. Multiples of one price don't count. */
+    private List<Integer> agreeing(int from, int to, int start, int end, double least) {
+        Agreement agreement = new Agreement();
+        compare(from, to, start, end, agreement);
+        boolean isRare = agreement.needsSides
+                && agreement.digits >= least
+                && (agreement.places.size() == to - from
+                        || IntStream.range(from, to).allMatch(place -> purpose(place) == purpose(from)))
+                && IntStream.range(start, end).anyMatch(place -> amounts.count(value(place)) == 1);
+        return isRare ? agreement.places : List.of();
+    }
+
     /** Compares the places {@code from} to before {@code to} with the payments {@code start} to before {@code end}. */
     private void compare(int from, int to, int start, int end, Agreement agreement) {
         double came = in[end] - in[start];
@@ -235,6 +293,10 @@ public final class Turnovers {
 
     private double value(int place) {
         return figures.value(lines[place], column);
+    }
+
+    private long time(int place) {
+        return figures.time(lines[place]);
     }
 
     private int purpose(int place) {

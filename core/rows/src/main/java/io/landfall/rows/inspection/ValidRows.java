@@ -77,9 +77,7 @@ final class ValidRows {
         return (side >= 0 || kinds.contains(CellKind.TIME))
                 && !(Accounts.in(figures, line -> false, line -> false, any -> true)
                                 .isEmpty()
-                        && Turnovers.in(figures, line -> false, line -> false)
-                                .proven()
-                                .isEmpty());
+                        && Turnovers.in(figures, line -> false, line -> false).isEmpty());
     }
 
     private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {
