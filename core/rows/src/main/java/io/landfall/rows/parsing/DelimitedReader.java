@@ -26,6 +26,10 @@ final class DelimitedReader implements BatchReader {
     private final int columns;
     private final int blockBytes;
     private final boolean isUtf8;
+
+    /** The most lines of the range that are no rows. They take room in a batch until they are removed. */
+    private final long skipped;
+
     private long unread;
     private long nextRow;
     private Block block = new Block(0);
@@ -53,6 +57,9 @@ final class DelimitedReader implements BatchReader {
         this.in = in;
         this.isUtf8 = Charset.forName(context.dialect().charset()).equals(StandardCharsets.UTF_8);
         this.irregular = IrregularRows.of(context);
+        this.skipped = irregular
+                .map(rows -> rows.skipped().count(context.range().firstLine(), Long.MAX_VALUE))
+                .orElse(0L);
     }
 
     @Override
@@ -92,7 +99,7 @@ final class DelimitedReader implements BatchReader {
 
     /** The most rows that the rest of the block can hold. Those of a small file are far fewer, and landing counted them. */
     private int expectedRows() {
-        long counted = context.range().firstRow() + context.range().rows() - nextRow;
+        long counted = context.range().firstRow() + context.range().rows() - nextRow + skipped;
         return (int) Math.min((end - offset) / Math.max(2, context.fields()), Math.max(LEAST_ROWS, counted));
     }
 
