@@ -1,35 +1,32 @@
 package io.landfall.audit;
 
 import io.landfall.format.value.Rounding;
+import java.util.DoubleSummaryStatistics;
 import java.util.OptionalDouble;
 
 /** Some rows of an account, added up by side. A side is 1 for what comes in, -1 for what goes out, and 0 for a line that does not say it. */
 final class Payments {
 
-    private double in;
-    private double out;
-    private int count;
+    private final DoubleSummaryStatistics in = new DoubleSummaryStatistics();
+    private final DoubleSummaryStatistics out = new DoubleSummaryStatistics();
 
     void add(double amount, int side) {
         if (Math.abs(amount) > 0) {
-            in += side < 0 ? 0 : Math.abs(amount);
-            out += side < 0 ? Math.abs(amount) : 0;
-            count++;
+            (side < 0 ? out : in).accept(Math.abs(amount));
         }
     }
 
     void add(Payments other) {
-        in += other.in;
-        out += other.out;
-        count += other.count;
+        in.combine(other.in);
+        out.combine(other.out);
     }
 
-    int count() {
-        return count;
+    long count() {
+        return in.getCount() + out.getCount();
     }
 
     boolean hasBothSides() {
-        return in > 0 && out > 0;
+        return in.getCount() > 0 && out.getCount() > 0;
     }
 
     /**
@@ -37,18 +34,23 @@ final class Payments {
      * side settles the rows, and is a payment itself.
      */
     OptionalDouble digits(double amount, int side) {
-        if (side >= 0 && isNear(amount, in)) {
-            return OptionalDouble.of(Rounding.agreeingDigits(amount, in));
+        if (count() == 0) {
+            return OptionalDouble.empty();
         }
-        if (side <= 0 && isNear(amount, out)) {
-            return OptionalDouble.of(Rounding.agreeingDigits(amount, out));
+        if (side >= 0 && Rounding.isSumInCents(amount, in.getSum(), in.getCount())) {
+            return digits(amount, in.getSum(), in.getCount());
         }
-        return side * (in - out) >= 0 && isNear(amount, in - out)
-                ? OptionalDouble.of(Rounding.agreeingDigits(amount, in - out))
+        if (side <= 0 && Rounding.isSumInCents(amount, out.getSum(), out.getCount())) {
+            return digits(amount, out.getSum(), out.getCount());
+        }
+        double net = in.getSum() - out.getSum();
+        return side * net >= 0 && Rounding.isSumInCents(amount, net, count())
+                ? digits(amount, net, count())
                 : OptionalDouble.empty();
     }
 
-    private boolean isNear(double amount, double sum) {
-        return count > 0 && Rounding.isSumInCents(amount, sum, count);
+    /** The sum of one payment proves nothing. */
+    private static OptionalDouble digits(double amount, double sum, long parts) {
+        return OptionalDouble.of(parts > 1 ? Rounding.agreeingDigits(amount, sum) : 0);
     }
 }

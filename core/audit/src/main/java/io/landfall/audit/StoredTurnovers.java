@@ -114,7 +114,7 @@ final class StoredTurnovers {
 
     /** Any row of the group could have matched by chance, and an amount that recurs proves nothing. */
     private double proof(int row, Payments group) {
-        double own = group.digits(amounts[row], sides[row]).orElseThrow() - Math.log10(group.count());
+        double own = group.digits(amounts[row], sides[row]).orElseThrow() - Math.log10((double) group.count());
         return own > 0 && recurring.count(amounts[row]) == 1 ? own : 0;
     }
 

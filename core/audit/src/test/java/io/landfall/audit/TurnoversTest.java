@@ -50,6 +50,19 @@ class TurnoversTest {
     }
 
     @Test
+    void halfOfAnAmountIsNoSumOfTheOtherHalf() throws IOException {
+        assertThat(faults("""
+                Day|Text|Amount#|Side
+                2026-03-13|Tickets|1873.45|C
+                2026-03-13|Band|936.72|D
+                -2026-03-13|Hall|936.73|D
+                2026-03-20|Tickets|2410.87|C
+                2026-03-20|Band|1205.43|D
+                -2026-03-20|Hall|1205.44|D
+                """)).containsExactly("LOST_ROWS [4, 7]");
+    }
+
+    @Test
     void provesATotalThatIsTheDifferenceOfAllDays() throws IOException {
         String days = ACCOUNT.formatted("-", "775.08|", "-", "-252.17|");
 

@@ -4,6 +4,10 @@ import static io.landfall.reading.layout.BankBalancesTest.details;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.reading.landed.Inspection;
+import io.landfall.rows.inspection.InspectContent;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -125,6 +129,89 @@ class DailyTurnoversTest {
                 .replace("2026-03-05;Invoice 14", "2026-03-05;Boards;750.30;D\n2026-03-05;Invoice 14");
 
         assertThat(details(text)).hasSize(9);
+    }
+
+    @Test
+    void keepsTheHalvesOfAnAmountWithAnOddCent() throws IOException {
+        assertThat(details("""
+                Date;Details;Amount;D/K
+                2026-03-13;Tickets;1873.45;K
+                2026-03-13;Band;936.72;D
+                2026-03-13;Hall;936.73;D
+                2026-03-20;Tickets;2410.87;K
+                2026-03-20;Band;1205.43;D
+                2026-03-20;Hall;1205.44;D
+                2026-03-27;Tickets;1529.33;K
+                2026-03-27;Band;764.66;D
+                2026-03-27;Hall;764.67;D
+                """)).hasSize(9);
+    }
+
+    @Test
+    void keepsAShareThatEqualsTheOthersTogether() throws IOException {
+        String text = """
+                Date;Details;Amount;D/K
+                2026-03-31;Gross;3120.45;K
+                2026-03-31;Pension;290.21;D
+                2026-03-31;Health;227.78;D
+                2026-03-31;Employer;517.99;D
+                2026-04-30;Gross;3305.10;K
+                2026-04-30;Pension;307.37;D
+                2026-04-30;Health;241.26;D
+                2026-04-30;Employer;548.63;D
+                """;
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+
+        assertThat(Reading.of(contract, text).rows()).hasSize(8);
+    }
+
+    @Test
+    void asksAboutTurnoversThatEachNameTheirMonth() throws IOException {
+        assertAsksAbout("""
+                Date;Details;Amount
+                2026-03-03;Timber;-417.35
+                2026-03-09;Invoice 12;1290.10
+                2026-03-14;Paint;-97.67
+                2026-03-31;March out;-515.02
+                2026-03-31;March in;1290.10
+                2026-04-05;Invoice 13;200.25
+                2026-04-13;Rent;-950.55
+                2026-04-17;Invoice 14;612.41
+                2026-04-22;Glue;-114.28
+                2026-04-30;April out;-1064.83
+                2026-04-30;April in;812.66
+                """, 7, "5 (", "12 (");
+    }
+
+    /** The audit looks for sums within a batch, so the lines that are left out must not split a small file into two. */
+    @Test
+    void namesMonthlySumsAmongManyLinesThatAreLeftOut() throws IOException {
+        Random random = new Random(7);
+        StringBuilder text = new StringBuilder("Date;Details;Amount\n");
+        for (int month = 1; month <= 2; month++) {
+            long ofMonth = 0;
+            for (int day = 13; day <= 26; day++) {
+                for (int row = 0; row < 3; row++) {
+                    long cents = random.nextInt(1_000, 900_000);
+                    text.append(line(month, day, DETAILS.get(random.nextInt(DETAILS.size())), cents));
+                    ofMonth += cents;
+                }
+                text.append(";;\n");
+            }
+            text.append(line(month, 26, "Kuu käive", ofMonth));
+        }
+        DatasetContract contract = Reading.draft(Reading.file("a.csv", Reading.utf8(text.toString())))
+                .contract();
+        Inspection inOneRange =
+                new InspectContent(contract, 1 << 20).inspect(new BytesOriginal(Reading.utf8(text.toString())));
+
+        assertThat(inOneRange.layout().orElseThrow().checks())
+                .anyMatch(check -> check.kind() == Check.Kind.NO_SUMS_AMONG_ROWS && check.state() == Check.State.FAILS);
+    }
+
+    private static String line(int month, int day, String details, long cents) {
+        return "%s;%s;%s\n".formatted(LocalDate.of(2026, month, day), details, BigDecimal.valueOf(cents, 2));
     }
 
     @Test

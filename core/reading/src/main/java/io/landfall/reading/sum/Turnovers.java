@@ -49,10 +49,8 @@ public final class Turnovers {
     /** The lines with a figure. An index into it is a <em>place</em>. */
     private final int[] lines;
 
-    /** What came in and went out above each place. */
-    private final double[] in;
-
-    private final double[] out;
+    private final Side in;
+    private final Side out;
     private final RecurringAmounts amounts;
 
     /**
@@ -63,6 +61,29 @@ public final class Turnovers {
     public record Found(BitSet proven, BitSet doubted) {
         public boolean isEmpty() {
             return proven.isEmpty() && doubted.isEmpty();
+        }
+    }
+
+    /** Some payments, added up. */
+    private record Part(double sum, int count) {}
+
+    /** What came in, or went out, above each place. */
+    private static final class Side {
+        private final double[] sums;
+        private final int[] counts;
+
+        Side(int places) {
+            sums = new double[places + 1];
+            counts = new int[places + 1];
+        }
+
+        void add(int place, double amount) {
+            sums[place + 1] = sums[place] + amount;
+            counts[place + 1] = counts[place] + (amount == 0 ? 0 : 1);
+        }
+
+        Part between(int from, int to) {
+            return new Part(sums[to] - sums[from], counts[to] - counts[from]);
         }
     }
 
@@ -82,14 +103,14 @@ public final class Turnovers {
         this.lines = IntStream.range(0, figures.size())
                 .filter(line -> !Double.isNaN(figures.value(line, column)) && !isSkipped.test(line))
                 .toArray();
-        this.in = new double[lines.length + 1];
-        this.out = new double[lines.length + 1];
+        this.in = new Side(lines.length);
+        this.out = new Side(lines.length);
         double[] values = new double[lines.length];
         for (int place = 0; place < lines.length; place++) {
             values[place] = value(place);
             double amount = figures.hasSides() ? values[place] : Math.abs(values[place]);
-            in[place + 1] = in[place] + (side(place) > 0 ? amount : 0);
-            out[place + 1] = out[place] + (side(place) < 0 ? amount : 0);
+            in.add(place, side(place) > 0 ? amount : 0);
+            out.add(place, side(place) < 0 ? amount : 0);
         }
         this.amounts = new RecurringAmounts(values, values.length);
     }
@@ -216,7 +237,7 @@ public final class Turnovers {
         }
     }
 
-    /** A short statement has too few turnovers for a proof, above all if one of them is wrong. */
+    /** A short statement has too few turnovers for a proof, above all if one is wrong. Others each name their month. */
     private void doubtEdgesOfDays(IntPredicate isRow, Found found) {
         int[] edges = IntStream.rangeClosed(0, lines.length)
                 .filter(place -> place == 0 || place == lines.length || time(place) != time(place - 1))
@@ -224,18 +245,24 @@ public final class Turnovers {
         double least = RARE + Math.log10(Math.max(1, edges.length - 1));
         BitSet nearEdges = new BitSet();
         Set<Integer> agreeing = new HashSet<>();
+        int afterLast = 0;
         for (int day = 1; day < edges.length; day++) {
             int start = edges[day - 1];
             int end = edges[day];
             for (int count = 1; count <= Math.min(MAX_LINES, end - start); count++) {
                 nearEdges.set(start + count - 1);
                 nearEdges.set(end - count);
-                agreeing.addAll(agreeing(end - count, end, start, end - count, least));
                 agreeing.addAll(agreeing(start, start + count, start + count, end, least));
+                agreeing.addAll(agreeing(end - count, end, start, end - count, least));
+            }
+            // They may also end a longer period, or the table. One that follows another is less likely chance.
+            for (int from = end - 1; from >= end - MAX_LINES && from > afterLast; from--) {
+                agreeing.addAll(agreeing(from, end, afterLast, from, afterLast > 0 ? RARE : least));
                 if (end == lines.length) {
-                    agreeing.addAll(agreeing(end - count, end, 0, end - count, least));
+                    agreeing.addAll(agreeing(from, end, 0, from, least));
                 }
             }
+            afterLast = agreeing.contains(end - 1) ? end : afterLast;
         }
         if (agreeing.isEmpty()) {
             return;
@@ -262,33 +289,46 @@ public final class Turnovers {
         return isRare ? agreement.places : List.of();
     }
 
-    /** Compares the places {@code from} to before {@code to} with the payments {@code start} to before {@code end}. */
+    /**
+     * Compares the places {@code from} to before {@code to} with the payments {@code start} to before {@code end}. The sum of only one of two
+     * sides does not agree, unless its line lacks a side: the last share of a split amount may equal the others together.
+     */
     private void compare(int from, int to, int start, int end, Agreement agreement) {
-        double came = in[end] - in[start];
-        double went = out[end] - out[start];
-        int parts = end - start;
+        if (end == start) {
+            return;
+        }
+        Part came = in.between(start, end);
+        Part went = out.between(start, end);
+        Part net = new Part(came.sum - went.sum, came.count + went.count);
+        boolean hasBothSides = came.count > 0 && went.count > 0;
+        boolean hasIn = IntStream.range(from, to).anyMatch(place -> side(place) >= 0 && has(place, came));
         // With signs, a positive sum of the negative payments is a refund, unless the other turnover stands beside it.
-        boolean mayLoseSign = !figures.hasSides()
-                && IntStream.range(from, to).anyMatch(place -> side(place) >= 0 && has(place, came, parts));
+        IntPredicate isOut = place -> (side(place) <= 0 || (hasIn && !figures.hasSides())) && has(place, went);
+        boolean hasTurnovers =
+                !hasBothSides || (hasIn && IntStream.range(from, to).anyMatch(isOut));
         double digits = 0;
-        for (int place = from; place < to && parts > 0; place++) {
-            int side = side(place);
-            boolean isIn = side >= 0 && has(place, came, parts);
-            boolean isOut = (side <= 0 || mayLoseSign) && has(place, went, parts);
-            if (isIn || isOut || (side * (came - went) >= 0 && has(place, came - went, parts))) {
-                agreement.places.add(place);
-                if (amounts.count(value(place)) == 1) {
-                    digits += Rounding.agreeingDigits(value(place), isIn ? came : isOut ? went : came - went);
-                    agreement.needsSides |= came != 0 && went != 0 && (figures.hasSides() || isIn || isOut);
-                }
+        for (int place = from; place < to; place++) {
+            boolean mayBeSide = hasTurnovers || lacksSide(place);
+            Part stated = net;
+            if (mayBeSide && side(place) >= 0 && has(place, came)) {
+                stated = came;
+            } else if (mayBeSide && isOut.test(place)) {
+                stated = went;
+            } else if (side(place) * net.sum < 0 || !has(place, net)) {
+                continue;
+            }
+            agreement.places.add(place);
+            if (stated.count > 1 && amounts.count(value(place)) == 1) {
+                digits += Rounding.agreeingDigits(value(place), stated.sum);
+                agreement.needsSides |= hasBothSides && (figures.hasSides() || !stated.equals(net));
             }
         }
         agreement.digits += digits;
         agreement.provingGroups += digits > 0 ? 1 : 0;
     }
 
-    private boolean has(int place, double sum, int parts) {
-        return Rounding.isSumInCents(value(place), sum, parts);
+    private boolean has(int place, Part payments) {
+        return Rounding.isSumInCents(value(place), payments.sum, payments.count);
     }
 
     private double value(int place) {
