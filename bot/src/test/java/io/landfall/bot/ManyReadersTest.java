@@ -31,7 +31,7 @@ class ManyReadersTest {
 
     private static final long FILES = 131_072;
 
-    /** PostgreSQL's own count. It may lack the last second of each connection. */
+    /** PostgreSQL's own count. It may lack the last second of each connection, and includes earlier tests that had this database. */
     private static final String ROWS_READ = """
             select (select sum(seq_tup_read) from pg_stat_user_tables where relid = 'landed_file'::regclass)
               + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = 'landed_file'::regclass)""";
@@ -63,6 +63,7 @@ class ManyReadersTest {
     @Tag("long")
     void answersAllOfThem() throws Exception {
         try (LoneBot bot = new LoneBot(folder)) {
+            long ofEarlierTests = rowsRead(bot);
             FileRef file = TestEvents.file("weather.csv");
             bot.take(TestEvents.wholeWay(file));
             bot.database.change(transaction -> MANY_FILES.forEach(transaction::update));
@@ -85,12 +86,16 @@ class ManyReadersTest {
                             + sorted.get(sorted.size() * 95 / 100) + " ms");
                 });
             }
-            long rows = bot.database.inTransaction(transaction ->
-                    transaction.first(ROWS_READ, row -> row.getLong(1)).orElseThrow());
+            long rows = rowsRead(bot) - ofEarlierTests;
             System.out.println(rows + " rows were read");
             // The setup reads all files once. If one of the pages did, that would be over 80 times.
             assertThat(rows).isBetween(FILES, 10 * FILES);
         }
+    }
+
+    private static long rowsRead(LoneBot bot) {
+        return bot.database.inTransaction(transaction ->
+                transaction.first(ROWS_READ, row -> row.getLong(1)).orElseThrow());
     }
 
     /** How long each page took, in milliseconds. */
