@@ -4,7 +4,7 @@
 
   <groupId>io.landfall</groupId>
   <artifactId>landfall-parent</artifactId>
-  <version>1.3.0</version>
+  <version>1.4.0</version>
   <packaging>pom</packaging>
 
   <name>Landfall</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.landfall</groupId>
     <artifactId>landfall-images</artifactId>
-    <version>1.3.0</version>
+    <version>1.4.0</version>
   </parent>
 
   <artifactId>landfall-image-chat</artifactId>
