@@ -3,6 +3,8 @@ package io.landfall.system.release;
 import static io.landfall.system.Assertion.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Continues the work of {@code build/fixture/audit.sh}. Expected values are sums of its rows. */
@@ -39,8 +41,8 @@ record AuditedData(RestoredSystem system) {
                 2024-03-31,Trainees,140,1
                 2024-03-31,Staff,200,18
                 """;
-        assertThat(system.page("PUT", "/inbox/staff/South/staff.csv", form).statusCode())
-                .isEqualTo(204);
+        Path ofSouth = Files.createDirectories(system.inbox().resolve("staff/South"));
+        Files.writeString(ofSouth.resolve("staff.csv"), form);
         system.awaitValue("SELECT sum(people) FROM staff WHERE code = '140'", "3");
     }
 
