@@ -9,6 +9,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.manifest.Manifest;
@@ -139,6 +140,8 @@ class ProposedRulesTest {
                         .toList(),
                 Optional.of(SqlInputs.now(new ContractSql("", List.of()), hdfs)));
         hdfs.write(path, planned.bytes());
+        // The file may have the same time of modification as the one that it replaces.
+        RecentManifests.written(hdfs, path, planned);
         hdfs.write(Layout.queue(landed.unit()), Json.bytes(Map.of("manifest", path)));
     }
 
