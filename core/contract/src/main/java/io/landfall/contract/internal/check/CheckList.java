@@ -83,6 +83,9 @@ public record CheckList(List<Check> checks) {
     }
 
     private static Message failure(Check check) {
+        if (check.state() == State.NOT_CHECKED && check.detail().code().equals("arithmetic.missing")) {
+            return Message.of("arithmetic.no-earlier").with("detail", check.detail());
+        }
         if (check.state() == State.NOT_CHECKED) {
             return Message.of("audit.not-checked")
                     .with("claim", claim(check.kind()))
