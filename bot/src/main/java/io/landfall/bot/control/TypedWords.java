@@ -6,16 +6,20 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 
 /** Reads what people type behind a verb in the chat, by the verb's arguments. */
 record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
     /** Asks for all files that were sealed under another contract than now. */
     private static final String OLDER = "older";
+
+    private static final Pattern EXTENSION = Pattern.compile("\\.[A-Za-z][A-Za-z0-9]*$");
 
     TypedWords(Verb verb) {
         this(verb, FileRef::idOf);
@@ -45,7 +49,8 @@ record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
     }
 
     /** A word for each required argument; a last one that may have spaces takes the rest. Empty if the words don't fit. */
-    Optional<Request> read(List<String> words) {
+    Optional<Request> read(List<String> typed) {
+        List<String> words = verb.required().contains(Argument.FILE_ID) ? withWholeName(typed) : typed;
         if (choosesFiles()) {
             return words.size() < 2 ? Optional.empty() : files(words.get(0), words.subList(1, words.size()));
         }
@@ -65,6 +70,18 @@ record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
         Request request = new Request(verb, arguments);
         return Optional.of(verb.optional().contains(Argument.ASK) ? request.with(Argument.ASK, true) : request)
                 .filter(read -> read.problem().isEmpty());
+    }
+
+    /** Joins the words of a file's name, which follows the dataset and ends with its extension: {@code North 2026-03.xlsx}. */
+    private static List<String> withWholeName(List<String> words) {
+        for (int last = 1; last < words.size() - 1 && !Argument.FILE_ID.accepts(words.get(1)); last++) {
+            if (EXTENSION.matcher(words.get(last)).find()) {
+                List<String> joined = new ArrayList<>(words.subList(last + 1, words.size()));
+                joined.addAll(0, List.of(words.getFirst(), String.join(" ", words.subList(1, last + 1))));
+                return joined;
+            }
+        }
+        return words;
     }
 
     private Optional<Request> files(String dataset, List<String> words) {

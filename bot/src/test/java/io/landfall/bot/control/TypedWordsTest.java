@@ -39,6 +39,17 @@ class TypedWordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "North 2026-03.xlsx, the same as old.xlsx here",
+        "Псков 01.03.2026 испр.csv.gz, черновик",
+        "README, not a table"
+    })
+    void readsTheWholeNameOfAFileBeforeAReason(String name, String reason) {
+        assertThat(arguments(Verb.WITHDRAW, name + " " + reason))
+                .isEqualTo(Map.of("fileId", FileRef.idOf("climate", name), "reason", reason));
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
