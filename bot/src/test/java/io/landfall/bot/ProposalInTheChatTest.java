@@ -136,6 +136,32 @@ class ProposalInTheChatTest {
     }
 
     @Test
+    void showsOnlyTheHeadlineOfAForm() throws Exception {
+        ProposedContract table =
+                new ShownContracts(lone.bot.parts.hdfs).proposal("zarplata").orElseThrow();
+        String form = CONTRACT + """
+                      - {name: item, logicalType: string}
+                customProperties:
+                  - {property: landfall.fixedForm, value: {by: [item], lines: [Staff, All], headline: {line: All, column: net}}}
+                  - {property: landfall.overview, value: {sums: [net]}}
+                """;
+        hdfs.write(Layout.draft("zarplata"), Json.text(table).replace(Json.text(CONTRACT), Json.text(form)));
+        Forecast lines = new Forecast(
+                2, Map.of("2026-05", 2L), List.of(line("Staff", 40), line("All", 70)), 0, List.of(), List.of());
+        lone.worker.answer(ProposalRequest.class, _ -> new ProposalRequest.Tried(Message.NONE, Optional.of(lines)));
+        open();
+
+        assertThat(newest().html())
+                .containsSubsequence("Net pay (All): 70", "May 2026", "Net pay (All): 70")
+                .doesNotContain("Staff");
+    }
+
+    private static Forecast.Figure line(String name, int may) {
+        BigDecimal amount = BigDecimal.valueOf(may);
+        return new Forecast.Figure("net", name, Optional.of(amount), Map.of("2026-05", amount));
+    }
+
+    @Test
     void discardsOnlyAfterASecondYesAndOnlyOnce() throws Exception {
         open();
         press("Discard");

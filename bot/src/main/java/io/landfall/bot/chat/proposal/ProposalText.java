@@ -8,6 +8,8 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.proposal.Survey;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.drafting.value.AmountHeaders;
 import java.math.BigDecimal;
@@ -96,7 +98,7 @@ record ProposalText(String key, String title, ProposedContract proposed) {
     private void writeForecast(HtmlText text, Forecast forecast, Texts texts) {
         DatasetContract contract = proposed.contract();
         text.say("draft.rows", forecast.allRows(), forecast.rejected()).line();
-        List<Forecast.Figure> figures = forecast.figures();
+        List<Forecast.Figure> figures = shown(forecast);
         for (Forecast.Figure figure : figures.stream().limit(MAX_FIGURES).toList()) {
             figure.total().ifPresent(total -> writeFigure(text, contract, figure, total, texts));
         }
@@ -111,9 +113,21 @@ record ProposalText(String key, String title, ProposedContract proposed) {
         }
     }
 
-    private static void writeMonths(HtmlText text, DatasetContract contract, Forecast forecast, Texts texts) {
+    /** A form has a total for each of its cells, so its headline stands for it, as in {@code /totals}. */
+    private List<Forecast.Figure> shown(Forecast forecast) {
+        TotalRules rules = TotalRules.of(proposed.contract());
+        Optional<String> line = rules.form().flatMap(FixedForm::headlineLine).map(FixedForm::key);
+        List<Forecast.Figure> headline = forecast.figures().stream()
+                .filter(figure -> rules.total().equals(Optional.of(figure.column()))
+                        && line.equals(Optional.of(FixedForm.key(figure.unit()))))
+                .toList();
+        return headline.isEmpty() ? forecast.figures() : headline;
+    }
+
+    private void writeMonths(HtmlText text, DatasetContract contract, Forecast forecast, Texts texts) {
+        List<Forecast.Figure> figures = shown(forecast);
         List<String> months = forecast.rows().keySet().stream().sorted().toList();
-        int hidden = Math.max(0, months.size() - (forecast.figures().size() > 1 ? MAX_MONTHS : MAX_SHORT_MONTHS));
+        int hidden = Math.max(0, months.size() - (figures.size() > 1 ? MAX_MONTHS : MAX_SHORT_MONTHS));
         if (hidden > 0) {
             text.say("draft.latest-months").line();
         }
@@ -122,7 +136,7 @@ record ProposalText(String key, String title, ProposedContract proposed) {
             text.say("draft.month", label, forecast.rows().getOrDefault(month, 0L))
                     .line();
             for (Forecast.Figure figure :
-                    forecast.figures().stream().limit(MAX_FIGURES_OF_MONTH).toList()) {
+                    figures.stream().limit(MAX_FIGURES_OF_MONTH).toList()) {
                 BigDecimal total = figure.months().get(month);
                 if (total != null) {
                     writeFigure(text.text("   "), contract, figure, total, texts);
@@ -133,7 +147,7 @@ record ProposalText(String key, String title, ProposedContract proposed) {
 
     private static void writeFigure(
             HtmlText text, DatasetContract contract, Forecast.Figure figure, BigDecimal total, Texts texts) {
-        text.title(contract.titleOf(figure.column()) + (figure.unit().isEmpty() ? "" : ", " + figure.unit()));
+        text.title(contract.titleOf(figure.column()) + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")"));
         text.text(": " + texts.number(total)).line();
     }
 
