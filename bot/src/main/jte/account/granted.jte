@@ -6,5 +6,5 @@
 @param Datasets datasets
 @param Role role
 @param List<String> chosen
-${texts.get("account." + role.word())}
+${texts.role(role)}
 <small><bdi>${chosen.isEmpty() || role == Role.ADMIN ? texts.get("all-datasets") : String.join("; ", chosen.stream().map(datasets::title).toList())}</bdi></small>

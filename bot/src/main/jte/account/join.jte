@@ -11,7 +11,7 @@
 @template.layout(texts = texts, person = person, title = texts.get("login"), assets = List.of("account.css"), content = @`
   <form class="card alone" method="post">
     <h1>${texts.get(link.personId().isEmpty() ? "account.welcome" : "account.new-password")}</h1>
-    @if(link.personId().isEmpty())<p>${texts.get("account.invited", texts.get("account." + link.role().word()))}</p>@endif
+    @if(link.personId().isEmpty())<p>${texts.get("account.invited", texts.role(link.role()))}</p>@endif
     @if(!problem.isEmpty())<p class="problem" role="alert">${problem}</p>@endif
     <label>${texts.get("account.name")} <input type="text" name="name" value="${name}" autocomplete="username" required readonly="${link.personId().isPresent()}"></label>
     @template.account.password(texts = texts, minLength = minLength)

@@ -10,7 +10,7 @@
 @param boolean changed
 @template.layout(texts = texts, person = person, title = texts.get("account.own"), assets = List.of("account.css"), content = @`
   <h1><bdi>${person.name().isEmpty() ? texts.get("account.own") : person.name()}</bdi></h1>
-  <p class="hint">${texts.get("account." + person.role().word())}: ${texts.get("role." + person.role().word())}</p>
+  <p class="hint">${texts.role(person.role())}: ${texts.get("role." + person.role().word())}</p>
   @if(changed)<p class="message" role="status">${texts.get("account.changed")}</p>@endif
   <h2>${texts.get("account.logins")}</h2>
   <table class="files people logins">

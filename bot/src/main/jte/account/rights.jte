@@ -12,7 +12,7 @@
 <fieldset>
   <legend>${texts.get("account.role")}</legend>
   @for(Role each : Role.values())
-    <label><input type="radio" name="role" value="${each.word()}" checked="${each == role}"> <span>${texts.get("account." + each.word())} <small>${texts.get("role." + each.word())}</small></span></label>
+    <label><input type="radio" name="role" value="${each.word()}" checked="${each == role}"> <span>${texts.role(each)} <small>${texts.get("role." + each.word())}</small></span></label>
   @endfor
 </fieldset>
 <fieldset class="only">

@@ -5,6 +5,7 @@ import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.Commands;
 import io.landfall.bot.chat.command.HelpCommand;
 import io.landfall.bot.chat.command.StartCommand;
+import io.landfall.bot.chat.file.ConfirmAllButton;
 import io.landfall.bot.chat.file.DetailsButton;
 import io.landfall.bot.chat.file.FileCommandButton;
 import io.landfall.bot.chat.file.FileReportButton;
@@ -87,7 +88,7 @@ final class ChatFeatures {
                 new FilesCommand(parts.files, parts.datasets, parts.messages),
                 parts.accounts.chatCommand(parts.settings.here()),
                 new InviteCommand(parts.persons, parts.datasets, parts.records, () -> parts.userName),
-                new PeopleCommand(parts.persons),
+                new PeopleCommand(parts.persons, parts.datasets),
                 new MessagesCommand(parts.datasets, parts.chats, parts.messages),
                 new LanguageCommand(parts.messages));
     }
@@ -122,12 +123,13 @@ final class ChatFeatures {
                 FileCommandButton.again(parts.files, parts.pending),
                 FileCommandButton.include(parts.files, parts.pending),
                 FileCommandButton.confirm(parts.files, parts.pending),
+                new ConfirmAllButton(parts.files, parts.pending),
                 new UnusualButtons(parts.files, parts.pending, parts.messages),
                 new AnswerButton(parts.files, parts.pending),
                 new AcceptButton(parts.pending, parts.messages),
                 new OpenProposalButton(parts.files, parts.proposals, parts.clock),
                 new ProposalButtons(parts.proposals, parts.pending, parts.clock),
-                new PersonButton(parts.persons, parts.records, parts.messages)));
+                new PersonButton(parts.persons, parts.datasets, parts.records, parts.messages)));
         buttons.addAll(withButtons(commands));
         return buttons;
     }

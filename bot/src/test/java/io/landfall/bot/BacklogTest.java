@@ -13,6 +13,7 @@ import io.landfall.totals.verdict.RunVerdict;
 import io.landfall.totals.verdict.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,6 +90,38 @@ class BacklogTest {
                     .containsSubsequence("Not taken: 2", "day-17.csv", "has no rows");
             assertThat(messages(bot).subList(2, 5)).allMatch(text -> text.contains("3 files wait for an answer"));
         }
+    }
+
+    @Test
+    void confirmsFilesTogetherOnlyWhileAllHaveTheWarningThatItHasShown() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            take(bot, FILES.subList(0, 12), file -> List.of(TestEvents.arrived(file)));
+            take(bot, FILES.subList(0, 6), TestEvents::wholeWay);
+            take(bot, FILES.subList(6, 12), file -> larger(file, 100));
+            String all = "fine-all:" + FILES.get(6).key();
+            assertThat(messages(bot).get(1)).contains("the same warning").containsOnlyOnce("about 100 ×");
+            assertThat(problemButtons(bot)).contains("All 6 are fine", all);
+
+            bot.receive(TestUpdates.press(1, 2, all));
+            assertThat(((EventData.Command) bot.awaitCommand().data()).arguments())
+                    .isEqualTo(Map.of("dataset", FILES.getFirst().dataset(), "allFiles", "true"));
+
+            take(bot, FILES.subList(12, 13), file -> larger(file, 1000));
+            bot.receive(TestUpdates.press(2, 2, all));
+            List<StageEvent> published = new ArrayList<>();
+            bot.bot.publishEvents(published::add).publishWaiting();
+            assertThat(published).isEmpty();
+            assertThat(problemButtons(bot)).doesNotContain("fine-all");
+        }
+    }
+
+    private static List<StageEvent> larger(FileRef file, int factor) {
+        return UnusualFilesTest.stored(file, List.of(UnusualFilesTest.REASON.with("factor", factor)));
+    }
+
+    private static String problemButtons(LoneBot bot) {
+        return TestDatabase.text(
+                bot.database, "select content from outgoing_message where message_key like 'problems:%'");
     }
 
     @Test

@@ -30,7 +30,7 @@ class UnusualFilesTest {
     private static final FileRef FILE = TestEvents.file("may.csv");
     private static final FileRef CONFIRMED = new FileRef(FILE.dataset(), FILE.fileId(), 2, FILE.name());
     private static final RowCounts ROWS = new RowCounts(393, 393, 0, 0);
-    private static final Message REASON = Message.of("unusual.larger")
+    static final Message REASON = Message.of("unusual.larger")
             .with("column", "<i>Цена")
             .with("factor", 100)
             .with("files", Message.of("comparison.files").with("count", 8));
@@ -38,7 +38,7 @@ class UnusualFilesTest {
     @TempDir
     private Path folder;
 
-    private static List<StageEvent> stored(FileRef file, List<Message> reasons) {
+    static List<StageEvent> stored(FileRef file, List<Message> reasons) {
         return Stream.of(
                         new EventData.FileValidated(
                                 file,

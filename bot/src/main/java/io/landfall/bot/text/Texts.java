@@ -1,6 +1,7 @@
 package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.internal.formula.FormulaWords;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.CalendarPeriod.Length;
@@ -116,6 +117,11 @@ public final class Texts {
                 .findFirst()
                 .map(period -> said(period.inWords()))
                 .orElseGet(() -> day(days.first()) + " – " + day(days.last()));
+    }
+
+    /** What people call a role; commands take its {@link Role#word()}. */
+    public String role(Role role) {
+        return get("account." + role.word());
     }
 
     public String month(YearMonth month) {

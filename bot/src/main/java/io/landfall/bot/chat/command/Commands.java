@@ -181,7 +181,7 @@ public final class Commands implements IncomingHandler {
 
     /** Why a person can't do something. */
     public static String notPermitted(Texts texts, Role role) {
-        return texts.get("not-permitted", role.word());
+        return texts.get("not-permitted", texts.role(role));
     }
 
     @Override

@@ -11,12 +11,19 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The button under a file's message: answers with all that is known of the file. */
+/** The button under a file's message: answers with what happened to the file. Admins get a further one for its ids and paths. */
 public final class DetailsButton implements ButtonAction {
     static final String WORD = "details";
+
+    private static final String TECHNICAL = ":ids";
 
     private final FileStates files;
     private final Datasets datasets;
@@ -39,20 +46,31 @@ public final class DetailsButton implements ButtonAction {
         if (state.isEmpty()) {
             return press.texts().get("unknown-file");
         }
-        List<List<Button>> answers = FileText.answerButtons(state.get(), press.texts());
+        Content.Text answer =
+                press.person().role() == Role.ADMIN && press.argument().endsWith(TECHNICAL)
+                        ? NextStep.toFiles(DetailsText.forAdmin(state.get(), press.texts()), press.texts())
+                        : details(state.get(), press.person(), press.texts());
         messages.put(
                 transaction,
-                new MessageRequest(
-                        "answer:" + press.key(),
-                        press.chatId(),
-                        new Content.Text(
-                                DetailsText.of(
-                                        state.get(),
-                                        datasets.columnTitles(state.get().file().dataset()),
-                                        press.texts()),
-                                answers.isEmpty() ? List.of(NextStep.files(press.texts())) : answers,
-                                false),
-                        Optional.of(press.messageKey())));
+                new MessageRequest("answer:" + press.key(), press.chatId(), answer, Optional.of(press.messageKey())));
         return "";
+    }
+
+    private Content.Text details(FileState state, Person person, Texts texts) {
+        List<List<Button>> buttons = new ArrayList<>(FileText.answerButtons(state, texts));
+        if (buttons.isEmpty()) {
+            buttons.add(NextStep.files(texts));
+        }
+        if (state.countingRows() > 0
+                && !state.needsConfirmation()
+                && person.may(Verb.WITHDRAW.role(), Optional.of(state.file().dataset()))) {
+            buttons.add(List.of(UnusualButtons.leaveOut(state, texts)));
+        }
+        if (person.role() == Role.ADMIN) {
+            buttons.add(List.of(new Button(
+                    texts.get("details.where"), WORD + ":" + state.file().key() + TECHNICAL)));
+        }
+        return new Content.Text(
+                DetailsText.of(state, datasets.columnTitles(state.file().dataset()), texts), buttons, false);
     }
 }

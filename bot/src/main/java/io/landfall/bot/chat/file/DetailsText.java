@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** All that is known of a file, for those who look into it. */
+/** All that is known of a file: what happened to it, and apart from that, where it is stored. */
 final class DetailsText {
     private static final int MOST_RULES = 15;
     private static final int MOST_NOTES = 8;
@@ -50,16 +50,20 @@ final class DetailsText {
         state.failed()
                 .filter(failure -> failure.question().isEmpty())
                 .ifPresent(failure -> text.line()
-                        .say(
-                                state.is(FileStatus.COPY, FileStatus.COPY_OF_WITHDRAWN)
-                                        ? "details.duplicate"
-                                        : "details.failed",
-                                failure.stage(),
-                                failure.reason())
+                        .say(state.is(FileStatus.COPY, FileStatus.COPY_OF_WITHDRAWN) ? "file.duplicate" : "file.failed")
                         .text(" ")
                         .sentence(failure.coded())
                         .line());
-        text.line().say("details.where").line();
+        return text.markup();
+    }
+
+    /** Its ids and paths, which only an admin needs. */
+    static String forAdmin(FileState state, Texts texts) {
+        HtmlText text =
+                new HtmlText(texts).text("🔎 ").name(state.file().name()).line().line();
+        state.failed()
+                .ifPresent(failure -> text.say("details.failed", failure.stage(), failure.reason())
+                        .line());
         write(text, "details.file", state.file().key());
         state.landed().ifPresent(landed -> {
             write(text, "details.copy", landed.rawPath());

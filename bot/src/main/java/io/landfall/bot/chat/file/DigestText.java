@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param waiting the first file that waits to be taken, if one does
  * @param toCheck the first files that count, but need a look
  * @param runs the files that count and have a verdict
+ * @param shared what all its amber files have in common
  */
 record DigestText(
         DigestFiles files,
@@ -36,7 +37,8 @@ record DigestText(
         List<FileState> waiting,
         List<Failures> failures,
         List<FileState> toCheck,
-        List<FileState> runs) {
+        List<FileState> runs,
+        Optional<SharedReason> shared) {
     private static final int MAX_FAILED_RUNS = 8;
     private static final int MAX_LABEL_LENGTH = 40;
     private static final int BAR_LENGTH = 12;
@@ -140,15 +142,18 @@ record DigestText(
                         .name(run.file().name())
                         .line());
         write(text, "digest.amber", files.amber());
+        shared.ifPresent(reason -> {
+            text.say("digest.shared").line();
+            FileText.writeReasons(text, reason.files().getFirst());
+            text.say("digest.shared.advice").line().line();
+        });
         text.say("digest.look");
-        return new Content.Text(
-                text.markup(),
-                Stream.of(failures.stream().map(Failures::first), failedRuns(), toCheck.stream())
-                        .flatMap(some -> some)
-                        .distinct()
-                        .map(DigestText::details)
-                        .toList(),
-                false);
+        Stream<List<Button>> single = Stream.of(failures.stream().map(Failures::first), failedRuns(), toCheck.stream())
+                .flatMap(some -> some)
+                .distinct()
+                .map(DigestText::details);
+        Stream<List<Button>> together = shared.stream().map(reason -> List.of(ConfirmAllButton.of(reason, texts)));
+        return new Content.Text(text.markup(), Stream.concat(single, together).toList(), false);
     }
 
     private HtmlText heading(String mark, String words, Texts texts) {

@@ -196,7 +196,11 @@ public final class Digests {
                 files.waiting() > 0 ? files.firstWaiting(transaction, 1) : List.of(),
                 files.failed() > 0 ? files.failures(transaction, MAX_LISTED) : List.of(),
                 files.firstToCheck(transaction, MAX_LISTED),
-                files.runs(transaction));
+                files.runs(transaction),
+                Optional.of(files)
+                        .filter(all -> all.amber() > 1 && all.working() == 0)
+                        .flatMap(_ -> SharedReason.in(transaction, digest.dataset()))
+                        .filter(shared -> shared.files().size() == files.amber()));
         for (long chatId : chats.subscribed(transaction, clock.instant(), digest.dataset())) {
             String key = messageKey(digest.key(), chatId);
             if (chats.isRecent(digest.beganAt()) || messages.exists(transaction, key)) {

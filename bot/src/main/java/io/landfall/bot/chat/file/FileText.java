@@ -148,10 +148,15 @@ public final class FileText {
         writeRemarks(text, state);
     }
 
-    /** The reasons are not cut as other notes are, since they have the cells and figures to check. */
     private static void writeUnusual(HtmlText text, FileState state, Texts texts) {
         String kind = state.doesNotAddUp() ? "unusual.wrong" : "unusual";
         text.bold(texts.get(kind + ".title")).line();
+        writeReasons(text, state);
+        text.say(kind + ".advice").line();
+    }
+
+    /** The reasons are not cut as other notes are, since they have the cells and figures to check. */
+    static void writeReasons(HtmlText text, FileState state) {
         List<Message> reasons =
                 Wording.folded(state.notes().stream().filter(Unusual::isReason).toList());
         reasons.stream()
@@ -162,7 +167,6 @@ public final class FileText {
         if (reasons.size() > MOST_NOTES) {
             text.text("   ").say("more", reasons.size() - MOST_NOTES).line();
         }
-        text.say(kind + ".advice").line();
     }
 
     private static void writeRemarks(HtmlText text, FileState state) {

@@ -20,7 +20,7 @@ import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Optional;
 
-/** The buttons under a file that looks unusual, and the action of the one that withdraws it. That one asks first. */
+/** The buttons under a file that looks unusual, and the action that withdraws any file, which asks first. */
 public final class UnusualButtons implements ButtonAction {
     static final String FINE = "fine";
     private static final String WRONG = "wrong";
@@ -42,8 +42,12 @@ public final class UnusualButtons implements ButtonAction {
         }
         String key = state.file().key();
         Button fine = new Button(texts.get(state.confirmationKey()), FINE + ":" + key);
-        Button wrong = new Button(texts.get("withdraw"), WRONG + ":" + key);
+        Button wrong = leaveOut(state, texts);
         return state.doesNotAddUp() ? List.of(List.of(fine), List.of(wrong)) : List.of(List.of(fine, wrong));
+    }
+
+    static Button leaveOut(FileState state, Texts texts) {
+        return new Button(texts.get("withdraw"), WRONG + ":" + state.file().key());
     }
 
     @Override
@@ -58,9 +62,8 @@ public final class UnusualButtons implements ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        Optional<FileRef> file = files.find(transaction, press)
-                .filter(FileState::needsConfirmation)
-                .map(FileState::file);
+        Optional<FileState> file =
+                files.find(transaction, press).filter(state -> state.needsConfirmation() || state.countingRows() > 0);
         if (file.isEmpty()) {
             return press.texts().get("unusual.over");
         }
@@ -69,19 +72,21 @@ public final class UnusualButtons implements ButtonAction {
         return "";
     }
 
-    private Content.Text reply(Transaction transaction, ButtonCall press, FileRef file) {
+    private Content.Text reply(Transaction transaction, ButtonCall press, FileState state) {
         Texts texts = press.texts();
+        FileRef file = state.file();
+        String reason = texts.get(state.needsConfirmation() ? "unusual.reason" : "withdraw.reason");
         String words = texts.get("withdraw") + ": " + file.name();
         if (press.argument().endsWith(SURE)) {
             return commands.publish(
                     transaction,
                     press.asCommand(),
-                    FileAddress.request(Verb.WITHDRAW, file).with(Argument.REASON, texts.get("unusual.reason")),
+                    FileAddress.request(Verb.WITHDRAW, file).with(Argument.REASON, reason),
                     PendingCommand.of(words));
         }
         return new Content.Text(
                 new HtmlText(texts)
-                        .say("sure", words, texts.said(Verb.WITHDRAW.purpose()))
+                        .say("sure", words, texts.get("withdraw.means"))
                         .markup(),
                 List.of(List.of(new Button(texts.get("yes"), WRONG + ":" + file.key() + SURE))),
                 false);

@@ -88,8 +88,8 @@ final class Entrance {
                 .line();
         List<Button> buttons = new ArrayList<>();
         for (Role role : Role.values()) {
-            text.line().text("• ").bold(role.word()).text(" ").say("role." + role.word());
-            buttons.add(new Button(role.word(), "person:" + id + ":" + role.word()));
+            text.line().text("• ").bold(texts.role(role)).text(" ").say("role." + role.word());
+            buttons.add(new Button(texts.role(role), "person:" + id + ":" + role.word()));
         }
         buttons.add(new Button(texts.get("person.no"), "person:" + id + ":out"));
         return new Content.Text(text.markup(), List.of(buttons), false);

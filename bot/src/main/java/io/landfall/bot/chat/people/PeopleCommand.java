@@ -5,6 +5,7 @@ import io.landfall.bot.chat.command.CommandCall;
 import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.state.person.Persons;
 import io.landfall.bot.text.HtmlText;
@@ -20,9 +21,11 @@ public final class PeopleCommand implements BotCommand {
     private static final int LONGEST_LABEL = 30;
 
     private final Persons persons;
+    private final Datasets datasets;
 
-    public PeopleCommand(Persons persons) {
+    public PeopleCommand(Persons persons, Datasets datasets) {
         this.persons = persons;
+        this.datasets = datasets;
     }
 
     @Override
@@ -37,16 +40,16 @@ public final class PeopleCommand implements BotCommand {
 
     @Override
     public Content.Text answer(Transaction transaction, CommandCall asked) {
-        return list(persons.letIn(transaction), asked.texts());
+        return list(persons.letIn(transaction), datasets, asked.texts());
     }
 
-    static Content.Text list(List<Person> people, Texts texts) {
+    static Content.Text list(List<Person> people, Datasets datasets, Texts texts) {
         HtmlText text = new HtmlText(texts).say("people").line();
         List<List<Button>> buttons = new ArrayList<>();
         for (Person person : people.subList(0, Math.min(MOST, people.size()))) {
-            text.text("• ").title(name(person)).text(" – " + person.role().word());
-            text.text(person.datasets().isEmpty() ? "" : ", " + String.join(", ", person.datasets()))
-                    .line();
+            text.text("• ").title(name(person)).text(" – " + texts.role(person.role()));
+            person.datasets().forEach(dataset -> text.text(", ").title(datasets.title(dataset)));
+            text.line();
             buttons.add(List.of(PersonButton.of(
                     texts.get("people.out", UntrustedText.line(name(person), LONGEST_LABEL)),
                     person.id(),

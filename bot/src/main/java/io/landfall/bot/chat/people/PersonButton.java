@@ -6,6 +6,7 @@ import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.person.CommandRecords;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.state.person.Persons;
@@ -23,10 +24,12 @@ public final class PersonButton implements ButtonAction {
     private static final String WORD = "person";
 
     private final Persons persons;
+    private final Datasets datasets;
     private final CommandRecords records;
     private final OutgoingMessages messages;
 
-    public PersonButton(Persons persons, CommandRecords records, OutgoingMessages messages) {
+    public PersonButton(Persons persons, Datasets datasets, CommandRecords records, OutgoingMessages messages) {
+        this.datasets = datasets;
         this.persons = persons;
         this.records = records;
         this.messages = messages;
@@ -63,7 +66,7 @@ public final class PersonButton implements ButtonAction {
                     press.messageKey(),
                     press.chatId(),
                     wasIn
-                            ? PeopleCommand.list(persons.letIn(transaction), press.texts())
+                            ? PeopleCommand.list(persons.letIn(transaction), datasets, press.texts())
                             : Content.Text.of(press.texts().get("person.out", Long.toString(id))));
             return "";
         }
@@ -77,7 +80,7 @@ public final class PersonButton implements ButtonAction {
                         .say(
                                 "person.in",
                                 person.name().isEmpty() ? parts[0] : person.name(),
-                                role.get().word(),
+                                press.texts().role(role.get()),
                                 press.texts().get("role." + role.get().word()))
                         .markup()));
         Texts theirs = messages.texts(transaction, id);
@@ -87,7 +90,7 @@ public final class PersonButton implements ButtonAction {
                 id,
                 Content.Text.of(theirs.get(
                         "person.welcome",
-                        role.get().word(),
+                        theirs.role(role.get()),
                         theirs.get("role." + role.get().word()))));
         return "";
     }

@@ -59,6 +59,15 @@ public final class Attention implements OwnCommands.Handler {
                 .orElseThrow();
     }
 
+    /** The first files by name that count with a warning or a question. */
+    public static List<FileState> amber(Transaction transaction, String dataset, int max) {
+        return transaction.query(
+                "select body from landed_file where dataset = ? and unusual and in_stored order by name limit ?",
+                FileStates::read,
+                dataset,
+                max);
+    }
+
     /** How many files of a dataset wait in the inbox. */
     public static long waiting(Transaction transaction, String dataset) {
         return transaction

@@ -1,0 +1,77 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.layout.FileRef;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The details of a file in the chat. */
+class FileDetailsTest {
+    private static final FileRef FILE = TestEvents.file("may.csv");
+    private static final String DETAILS = "details:" + FILE.key();
+    private static final long VIEWER = 7;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void haveIdsAndPathsOnlyForAnAdminWhoAsksForThem() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(TestEvents.wholeWay(FILE));
+            bot.receive(TestUpdates.press(1, 1, "person:" + VIEWER + ":viewer"));
+
+            assertThat(answer(bot, TestUpdates.press(2, 1, DETAILS)))
+                    .doesNotContain(FILE.fileId(), "SHA-256", "ledger/");
+            assertThat(answer(bot, TestUpdates.press(3, 1, DETAILS + ":ids"))).contains(FILE.key(), "SHA-256");
+            assertThat(answer(bot, TestUpdates.press(4, VIEWER, 1, DETAILS + ":ids")))
+                    .doesNotContain(FILE.fileId(), "SHA-256", "ledger/");
+        }
+    }
+
+    @Test
+    void giveTheReasonOfAFailureWithoutItsCode() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(List.of(TestEvents.arrived(FILE), TestEvents.failed(FILE, "bad-header", "a column is missing")));
+
+            assertThat(answer(bot, TestUpdates.press(1, 1, DETAILS)))
+                    .contains("column is missing")
+                    .doesNotContain("bad-header");
+            assertThat(answer(bot, TestUpdates.press(2, 1, DETAILS + ":ids"))).contains("bad-header");
+        }
+    }
+
+    @Test
+    void leadToLeavingOutAFileThatCountsButNotForAViewer() throws Exception {
+        String leaveOut = "wrong:" + FILE.key();
+        String offers = "select count(*) from outgoing_message where content like '%" + leaveOut + "%'";
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(TestEvents.wholeWay(FILE));
+            bot.receive(TestUpdates.press(1, 1, "person:" + VIEWER + ":viewer"));
+            answer(bot, TestUpdates.press(2, VIEWER, 1, DETAILS));
+            assertThat(TestDatabase.number(bot.database, offers)).isZero();
+            answer(bot, TestUpdates.press(3, 1, DETAILS));
+            assertThat(TestDatabase.number(bot.database, offers)).isOne();
+
+            bot.receive(TestUpdates.press(4, 1, leaveOut + ":sure"));
+            assertThat(((EventData.Command) bot.awaitCommand().data()).arguments())
+                    .containsEntry("fileId", FILE.fileId())
+                    .containsEntry("reason", "decided in the chat");
+        }
+    }
+
+    private static String answer(LoneBot bot, String press) throws InterruptedException {
+        bot.show();
+        int before = bot.messenger.shown.size();
+        bot.receive(press);
+        bot.show();
+        return bot.messenger.shown.stream()
+                .skip(before)
+                .filter(text -> text.contains("🔎"))
+                .findFirst()
+                .orElseThrow();
+    }
+}
