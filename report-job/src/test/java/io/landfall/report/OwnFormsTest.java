@@ -156,6 +156,26 @@ class OwnFormsTest {
     }
 
     @Test
+    void addsTheItemsOfAListThatItsMarksPassOver() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        run(runs);
+        Map<String, String> parameters = Map.of(
+                "plan.conclusions.0", "Done.",
+                "plan.conclusions.1", "Sound.",
+                "plan.conclusions.2.strut", "cracked",
+                "plan.conclusions.10", "Stop the tests.",
+                "plan.crew.0.name", "Ada");
+        FileRef file = runs.seal(
+                "b.csv", parameters, "SELECT 0::BIGINT AS t, 'idle' AS mode, 1e0 AS speed, 1e0 AS p", Map.of());
+        uploads.upload(
+                "rig", word("{{[conclusions.0]}} {{[plan.Conclusions.1]}} {{[crew.0.name]}}", "{{remarks}}"), "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .endsWith(
+                        "Done. Sound. Ada", "b.csv: The list 'conclusions' also has: strut: cracked; Stop the tests.");
+    }
+
+    @Test
     void aProtocolIsTheReportOfEachRun() throws IOException {
         TestRuns runs = new TestRuns(folder);
         FileRef file = run(runs);

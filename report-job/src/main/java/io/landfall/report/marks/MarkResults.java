@@ -3,6 +3,7 @@ package io.landfall.report.marks;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.LimitWords;
+import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.ExpectedParameters;
@@ -107,7 +108,9 @@ final class MarkResults {
             Stream.of("outdated", "doubts")
                     .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
                     .forEach(queries::addWarning);
-            warnOfParameters(tables);
+            List<String> parameters = parameters(tables);
+            warnOfParameters(parameters);
+            addOtherItems(parameters);
         } else {
             queries.warnOfFiles();
         }
@@ -124,13 +127,31 @@ final class MarkResults {
         withRemarks.forEach(table -> add(whole, table, lines.getOrDefault(table, List.of())));
     }
 
-    /** A run that is older than the form has no note on what the form needs. */
-    private void warnOfParameters(List<MarkTable> tables) {
-        List<String> names = tables.stream()
+    private static List<String> parameters(List<MarkTable> tables) {
+        return tables.stream()
                 .flatMap(table -> table.marks().stream())
                 .flatMap(mark -> mark.as(FormMark.Parameter.class))
                 .map(FormMark.Parameter::name)
                 .toList();
+    }
+
+    /** A form with marks for two conclusions must not hide a third one. */
+    private void addOtherItems(List<String> names) {
+        for (LedgerEntry run : values.files()) {
+            new Parameters(run.parameters())
+                    .otherItems(names)
+                    .forEach((list, items) -> queries.addExplanation(Message.of("run-report.of-run")
+                            .with("file", run.file().name())
+                            .with(
+                                    "problem",
+                                    Message.of("parameter.other-items")
+                                            .with("name", list)
+                                            .with("items", items))));
+        }
+    }
+
+    /** A run that is older than the form has no note on what the form needs. */
+    private void warnOfParameters(List<String> names) {
         ExpectedParameters expected = ExpectedParameters.of(
                         source.contract(),
                         names.stream().map(FormulaText::bracketed).toList())

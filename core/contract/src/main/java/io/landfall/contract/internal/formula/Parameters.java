@@ -5,9 +5,13 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The parameters of a file as formulas name them: {@code plan.mass} is also {@code mass}. */
@@ -98,6 +102,43 @@ public final class Parameters {
             throw names.ambiguous(written, keys);
         }
         return Optional.of(value(keys.get(0), columns));
+    }
+
+    /**
+     * The items that some names pass over, by the name of their list: {@code crew.0} and {@code crew.1.name} leave a third member. A
+     * list that is also named as a whole has none.
+     */
+    public Map<String, List<String>> otherItems(List<String> written) {
+        Set<String> named = written.stream()
+                .flatMap(name -> Stream.concat(names.find(name).stream(), nested.find(name).stream()))
+                .collect(Collectors.toSet());
+        Set<String> touched = new TreeSet<>(named);
+        named.forEach(key -> touched.addAll(NestedValues.parents(key)));
+        Map<String, List<String>> others = new TreeMap<>();
+        for (String list : touched) {
+            boolean isWhole =
+                    named.contains(list) || NestedValues.parents(list).stream().anyMatch(named::contains);
+            List<String> items = isWhole ? List.of() : items(list, index -> !touched.contains(list + "." + index));
+            if (!items.isEmpty()) {
+                others.put(nested.spelling(list), items);
+            }
+        }
+        return others;
+    }
+
+    private List<String> items(String list, IntPredicate isWanted) {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(list + "."))
+                .map(key -> key.substring(list.length() + 1).split("\\.", 2)[0])
+                .filter(index -> index.matches("\\d{1,6}"))
+                .mapToInt(Integer::parseInt)
+                .distinct()
+                .sorted()
+                .filter(isWanted)
+                .mapToObj(index -> list + "." + index)
+                .map(key -> values.containsKey(key) ? values.getOrDefault(key, "") : NestedValues.whole(key, values))
+                .filter(text -> !text.isBlank())
+                .toList();
     }
 
     private Optional<Value> whole(String written) {
