@@ -98,21 +98,35 @@ class BacklogTest {
             take(bot, FILES.subList(0, 12), file -> List.of(TestEvents.arrived(file)));
             take(bot, FILES.subList(0, 6), TestEvents::wholeWay);
             take(bot, FILES.subList(6, 12), file -> larger(file, 100));
-            String all = "fine-all:" + FILES.get(6).key();
             assertThat(messages(bot).get(1)).contains("the same warning").containsOnlyOnce("about 100 ×");
-            assertThat(problemButtons(bot)).contains("All 6 are fine", all);
+            assertThat(problemButtons(bot)).contains("All 6 are fine");
+            String six = confirmAll(bot);
 
-            bot.receive(TestUpdates.press(1, 2, all));
-            assertThat(((EventData.Command) bot.awaitCommand().data()).arguments())
-                    .isEqualTo(Map.of("dataset", FILES.getFirst().dataset(), "allFiles", "true"));
+            take(bot, FILES.subList(12, 13), file -> larger(file, 100));
+            assertThat(commands(bot, TestUpdates.press(1, 2, six))).isEmpty();
+            String seven = confirmAll(bot);
+            assertThat(commands(bot, TestUpdates.press(2, 2, seven)))
+                    .containsExactlyInAnyOrderElementsOf(FILES.subList(6, 13).stream()
+                            .map(file -> Map.of("dataset", file.dataset(), "fileId", file.fileId()))
+                            .toList());
 
-            take(bot, FILES.subList(12, 13), file -> larger(file, 1000));
-            bot.receive(TestUpdates.press(2, 2, all));
-            List<StageEvent> published = new ArrayList<>();
-            bot.bot.publishEvents(published::add).publishWaiting();
-            assertThat(published).isEmpty();
+            take(bot, FILES.subList(13, 14), file -> larger(file, 1000));
+            assertThat(commands(bot, TestUpdates.press(3, 2, seven))).isEmpty();
             assertThat(problemButtons(bot)).doesNotContain("fine-all");
         }
+    }
+
+    private static String confirmAll(LoneBot bot) {
+        return problemButtons(bot).replaceFirst("(?s).*\"(fine-all:[^\"]+)\".*", "$1");
+    }
+
+    private static List<Map<String, String>> commands(LoneBot bot, String press) throws InterruptedException {
+        bot.receive(press);
+        List<StageEvent> published = new ArrayList<>();
+        bot.bot.publishEvents(published::add).publishWaiting();
+        return published.stream()
+                .map(event -> ((EventData.Command) event.data()).arguments())
+                .toList();
     }
 
     private static List<StageEvent> larger(FileRef file, int factor) {

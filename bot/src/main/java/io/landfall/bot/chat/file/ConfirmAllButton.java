@@ -6,16 +6,20 @@ import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.file.FileAddress;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.text.Texts;
-import io.landfall.contract.command.Argument;
-import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.layout.FileRef;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Confirms the files of a {@link SharedReason}. It does nothing once a file with another reason has turned amber. */
+/**
+ * Confirms the files of a {@link SharedReason}, if they are still those that its message has counted. Each gets its own command, since
+ * one for the whole dataset would also release the files that are held.
+ */
 public final class ConfirmAllButton implements ButtonAction {
     private static final String WORD = "fine-all";
 
@@ -28,13 +32,14 @@ public final class ConfirmAllButton implements ButtonAction {
     }
 
     static Button of(SharedReason shared, Texts texts) {
-        return new Button(
-                label(shared, texts),
-                WORD + ":" + shared.files().getFirst().file().key());
+        return new Button(texts.get("digest.confirm", shared.files().size()), WORD + ":" + argument(shared));
     }
 
-    private static String label(SharedReason shared, Texts texts) {
-        return texts.get("digest.confirm", shared.files().size());
+    /** The first file, and a hash of the versions of all. */
+    private static String argument(SharedReason shared) {
+        FileRef first = shared.files().getFirst().file();
+        String all = shared.files().stream().map(state -> state.file().key()).collect(Collectors.joining(" "));
+        return first.key() + ":" + FileRef.idOf(first.dataset(), all);
     }
 
     @Override
@@ -49,16 +54,24 @@ public final class ConfirmAllButton implements ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        Optional<FileState> shown = files.find(transaction, press).filter(FileState::needsConfirmation);
-        Optional<SharedReason> shared =
-                shown.flatMap(file -> SharedReason.in(transaction, file.file().dataset()));
-        if (shared.isEmpty()) {
+        Optional<SharedReason> shown = files.find(transaction, press)
+                .flatMap(first -> SharedReason.in(transaction, first.file().dataset()))
+                .filter(shared -> argument(shared).equals(press.argument()));
+        if (shown.isEmpty()) {
             return press.texts().get("digest.confirm.outdated");
         }
-        Request request = Verb.CONFIRM
-                .with(Argument.DATASET, shown.orElseThrow().file().dataset())
-                .with(Argument.ALL_FILES, true);
-        commands.press(transaction, press, request, PendingCommand.of(label(shared.get(), press.texts())));
+        for (FileState state : shown.get().files()) {
+            FileRef file = state.file();
+            ButtonCall own = new ButtonCall(
+                    press.key() + "-" + file.fileId(),
+                    press.person(),
+                    press.chatId(),
+                    press.messageKey(),
+                    press.argument(),
+                    press.texts());
+            PendingCommand command = PendingCommand.of(press.texts().get("unusual.confirm") + ": " + file.name());
+            commands.press(transaction, own, FileAddress.request(Verb.CONFIRM, file), command);
+        }
         return "";
     }
 }

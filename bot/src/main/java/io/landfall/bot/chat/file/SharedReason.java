@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param files two or more
  */
 record SharedReason(List<FileState> files) {
-    private static final int MAX_FILES = 200;
+    /** Each confirmation is answered by a message, and Telegram takes about one a second. */
+    private static final int MAX_FILES = 50;
 
     /** Empty if any amber file has another reason, asks a question, or does not add up. */
     static Optional<SharedReason> in(Transaction transaction, String dataset) {
