@@ -2,7 +2,10 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +63,47 @@ class FileDetailsTest {
             assertThat(((EventData.Command) bot.awaitCommand().data()).arguments())
                     .containsEntry("fileId", FILE.fileId())
                     .containsEntry("reason", "decided in the chat");
+        }
+    }
+
+    @Test
+    void areBehindTheNumbersOfTheListOfFiles() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(TestEvents.wholeWay(FILE));
+            bot.receive(TestUpdates.text(1, LoneBot.CHAT, "/files"));
+
+            String content =
+                    TestDatabase.text(bot.database, "select content from outgoing_message order by seq desc limit 1");
+            Content.Text list = (Content.Text) Json.read(content, Content.class);
+            assertThat(list.html()).containsPattern("1\\. \\S+ <code>may.csv");
+            assertThat(list.buttons().getFirst()).containsExactly(new Button("1", DETAILS));
+        }
+    }
+
+    @Test
+    void sayWhetherTheFileWaitsOrCounts() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(List.of(TestEvents.waiting(FILE, 1, "the rest of the file")));
+            assertThat(answer(bot, TestUpdates.press(1, 1, DETAILS))).contains("the rest of the file");
+
+            bot.take(TestEvents.wholeWay(FILE));
+            assertThat(answer(bot, TestUpdates.press(2, 1, DETAILS))).contains("2,918 rows count");
+
+            bot.take(List.of(TestEvents.withdrawn(FILE)));
+            assertThat(answer(bot, TestUpdates.press(3, 1, DETAILS))).contains("do not count");
+        }
+    }
+
+    @Test
+    void aTypedNameWithoutAnExtensionEndsBeforeAReasonThatNamesAFile() throws Exception {
+        FileRef export = TestEvents.file("export");
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT)) {
+            bot.take(TestEvents.wholeWay(export));
+            bot.receive(TestUpdates.text(1, LoneBot.CHAT, "/fail " + export.dataset() + " export see new.csv instead"));
+
+            assertThat(((EventData.Command) bot.awaitCommand().data()).arguments())
+                    .containsEntry("fileId", export.fileId())
+                    .containsEntry("reason", "see new.csv instead");
         }
     }
 

@@ -81,7 +81,7 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
             return Content.Text.of(
                     asked.person().may(needed, Optional.empty())
                             ? asked.texts().get("not-permitted.dataset")
-                            : asked.texts().get("not-permitted", needed.word()));
+                            : asked.texts().get("not-permitted", asked.texts().role(needed)));
         }
         String commandId = idOf(asked);
         if (find(transaction, commandId).isEmpty()) {

@@ -81,6 +81,11 @@ public final class HtmlText {
         return prose(foreign, MOST_OF_A_NAME);
     }
 
+    /** What a figure is called, which may join the external names of a line and a column. */
+    public HtmlText label(String foreign) {
+        return prose(foreign, MOST_OF_A_NOTE);
+    }
+
     /** The title of a dataset, in italics. */
     public HtmlText dataset(String foreign) {
         markup.append("<i>");

@@ -6,8 +6,10 @@ import io.landfall.bot.chat.outgoing.Subscription;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.text.HtmlText;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData.Dataset;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code /start}: greets and lists the datasets. */
 public final class StartCommand implements BotCommand {
@@ -49,6 +51,9 @@ public final class StartCommand implements BotCommand {
                                 : subscription.datasets().isEmpty() ? "start.nothing" : "start.some")
                 .text(" ")
                 .say("start.then");
+        if (asked.person().may(Role.SENDER, Optional.empty())) {
+            text.line().line().say("help.files");
+        }
         return new Content.Text(text.markup(), NextStep.day(asked.texts()), false);
     }
 }

@@ -11,6 +11,7 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.state.file.WaitReason;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Role;
@@ -57,7 +58,13 @@ public final class DetailsButton implements ButtonAction {
     }
 
     private Content.Text details(FileState state, Person person, Texts texts) {
-        List<List<Button>> buttons = new ArrayList<>(FileText.answerButtons(state, texts));
+        List<List<Button>> buttons = new ArrayList<>(
+                state.waitsForProposal() || state.waitsFor(WaitReason.NAME)
+                        ? FileText.buttons(state, texts)
+                        : FileText.answerButtons(state, texts));
+        FileText.reportButton(state, texts)
+                .filter(_ -> state.countingRows() > 0)
+                .ifPresent(report -> buttons.add(List.of(report)));
         if (buttons.isEmpty()) {
             buttons.add(NextStep.files(texts));
         }

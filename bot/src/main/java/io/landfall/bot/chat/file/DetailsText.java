@@ -21,7 +21,8 @@ final class DetailsText {
     static String of(FileState state, UnaryOperator<String> titles, Texts texts) {
         HtmlText text = new HtmlText(texts).text("🔎 ").name(state.file().name());
         state.took().ifPresent(took -> text.text(" · " + texts.duration(took)));
-        text.line().line();
+        writeState(text.line(), state, texts);
+        text.line();
         state.runVerdict()
                 .ifPresent(run -> VerdictText.writeReasons(
                                 text.sentence(run.headline()).line(), run)
@@ -76,6 +77,22 @@ final class DetailsText {
         });
         state.cleared().ifPresent(cleared -> FileText.writeCleared(text, cleared));
         return text.markup();
+    }
+
+    /** Details are also reached from lists, without the file's own message. */
+    private static void writeState(HtmlText text, FileState state, Texts texts) {
+        if (state.countingRows() > 0) {
+            text.say("chat.counting", state.countingRows());
+        } else if (state.over() || state.wentOn() || state.waitEnd().isPresent()) {
+            text.say("version.not-counting");
+        } else if (state.waitsForProposal()) {
+            text.say("draft.offer");
+        } else if (state.waitsFor().isPresent()) {
+            text.say("file.waits").text(" ").sentence(state.waitsFor().get());
+        } else {
+            text.text(texts.get(state.current().doing()));
+        }
+        text.line();
     }
 
     private static void write(HtmlText text, String key, String name) {

@@ -187,7 +187,8 @@ public final class FileText {
                         text.say("file.again").line();
                     }
                 });
-        if (state.hasSheet() && (state.is(FileStatus.FAILED) || state.waitsFor(WaitReason.TABLE))) {
+        if (state.hasSheet()
+                && ((state.is(FileStatus.FAILED) && !state.isRefused()) || state.waitsFor(WaitReason.TABLE))) {
             text.say("sheet.offer.chat").line();
         }
         state.report()
@@ -250,7 +251,10 @@ public final class FileText {
     /** One line a note; the rest in one line. */
     static void writeNotes(HtmlText text, List<Message> all, int most) {
         List<Message> notes = Wording.folded(all);
-        notes.stream().limit(most).forEach(note -> text.text("   • ").note(note).line());
+        notes.stream().limit(most).forEach(note -> {
+            text.text("   • ");
+            (Unusual.isReason(note) ? text.sentence(note) : text.note(note)).line();
+        });
         if (notes.size() > most) {
             text.text("   ").say("more", notes.size() - most).line();
         }
@@ -321,7 +325,7 @@ public final class FileText {
     /** Without published rows, the history still knows the days. */
     private static void writeFigures(HtmlText text, About about, Texts texts) {
         about.figures()
-                .forEach(line -> text.title(line.label())
+                .forEach(line -> text.label(line.label())
                         .text(": ")
                         .sentence(line.value())
                         .line());
@@ -357,6 +361,14 @@ public final class FileText {
         return buttons;
     }
 
+    static Optional<Button> reportButton(FileState state, Texts texts) {
+        return state.report()
+                .filter(FileState.ReportNews::made)
+                .map(_ -> new Button(
+                        texts.get("report"),
+                        FileReportButton.WORD + ":" + state.file().key()));
+    }
+
     static List<List<Button>> buttons(FileState state, Texts texts) {
         if (state.waitsFor(WaitReason.NAME)) {
             return List.of(List.of(new Button(
@@ -382,11 +394,7 @@ public final class FileText {
                     RejectsButton.WORD + ":" + state.file().key()));
         }
         List<Button> again = new ArrayList<>();
-        if (state.report().filter(FileState.ReportNews::made).isPresent()) {
-            again.add(new Button(
-                    texts.get("report"),
-                    FileReportButton.WORD + ":" + state.file().key()));
-        }
+        reportButton(state, texts).ifPresent(again::add);
         if (!state.is(FileStatus.COPY)
                 && (state.sealed().isPresent() || state.failed().isPresent())) {
             again.add(new Button(

@@ -24,10 +24,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Gatherers;
 
-/** {@code /files}: the last files, ten a page, with buttons that turn the page in place. */
+/** {@code /files}: the last files, ten a page, with a button for each file's details, and buttons that turn the page in place. */
 public final class FilesCommand implements BotCommand, ButtonAction {
     private static final int PAGE = 10;
+    private static final int NUMBERS_IN_A_ROW = 5;
 
     private final FileStates files;
     private final Datasets datasets;
@@ -75,10 +77,17 @@ public final class FilesCommand implements BotCommand, ButtonAction {
             text.text(" ").say("files.range", from + 1, from + page.size(), count);
         }
         text.line();
-        page.forEach(state -> write(text.line(), state, files.isLaterVersion(transaction, state), texts));
+        List<Button> numbers = new ArrayList<>();
+        for (FileState state : page) {
+            String number = Integer.toString(from + numbers.size() + 1);
+            write(text.line().text(number + ". "), state, files.isLaterVersion(transaction, state), texts);
+            numbers.add(
+                    new Button(number, DetailsButton.WORD + ":" + state.file().key()));
+        }
         List<List<Button>> buttons = new ArrayList<>(proposals(page, texts));
-        buttons.addAll(buttons(from, count, texts));
-        return new Content.Text(text.markup(), buttons.isEmpty() ? NextStep.day(texts) : buttons, false);
+        numbers.stream().gather(Gatherers.windowFixed(NUMBERS_IN_A_ROW)).forEach(buttons::add);
+        buttons.addAll(count > PAGE ? buttons(from, count, texts) : NextStep.day(texts));
+        return new Content.Text(text.line().say("files.press").markup(), buttons, false);
     }
 
     /** A button for each new dataset that files wait for. Its label has the name of one of them. */

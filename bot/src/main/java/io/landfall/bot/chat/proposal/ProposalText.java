@@ -147,7 +147,7 @@ record ProposalText(String key, String title, ProposedContract proposed) {
 
     private static void writeFigure(
             HtmlText text, DatasetContract contract, Forecast.Figure figure, BigDecimal total, Texts texts) {
-        text.title(contract.titleOf(figure.column()) + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")"));
+        text.label(contract.titleOf(figure.column()) + (figure.unit().isEmpty() ? "" : " (" + figure.unit() + ")"));
         text.text(": " + texts.number(total)).line();
     }
 
@@ -160,6 +160,10 @@ record ProposalText(String key, String title, ProposedContract proposed) {
             }
             writeRemarks(text, "draft.lacking", forecast.lacking());
             writeRemarks(text, "draft.unusual", forecast.amber());
+            forecast.amber().stream()
+                    .findFirst()
+                    .ifPresent(
+                            first -> text.text("   • ").sentence(first.text()).line());
         });
         writeRemarks(text, "draft.unfit", survey.unfit());
         survey.warning()
