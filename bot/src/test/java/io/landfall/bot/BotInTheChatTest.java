@@ -110,7 +110,9 @@ class BotInTheChatTest {
         chat.sendAsUser(ChatServer.YOU, "/files");
 
         assertThat(taken.messageId()).isEqualTo(waiting.messageId());
-        assertThat(text(await(message -> text(message).startsWith("Files")))).contains("replaced by version 2");
+        assertThat(text(await(message -> text(message).startsWith("Files"))))
+                .containsOnlyOnce(FILE.name())
+                .doesNotContain("waits", "replaced");
     }
 
     @Test

@@ -152,7 +152,7 @@ class ProposalInTheChatTest {
         open();
 
         assertThat(newest().html())
-                .containsSubsequence("Net pay (All): 70", "May 2026", "Net pay (All): 70")
+                .containsSubsequence("Net pay (All): 70", "May 2026", "   70")
                 .doesNotContain("Staff");
     }
 

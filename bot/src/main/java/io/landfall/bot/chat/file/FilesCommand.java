@@ -10,6 +10,7 @@ import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.chat.outgoing.OutgoingMessages;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.file.FileGroup;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.file.ShownState;
@@ -71,7 +72,7 @@ public final class FilesCommand implements BotCommand, ButtonAction {
         if (count == 0) {
             return Content.Text.of(texts.get("files.none"));
         }
-        List<FileState> page = files.newest(transaction, datasets, from, PAGE);
+        List<FileState> page = files.newest(transaction, FileGroup.ALL, datasets, from, PAGE);
         HtmlText text = new HtmlText(texts).bold(texts.get("files"));
         if (count > PAGE) {
             text.text(" ").say("files.range", from + 1, from + page.size(), count);

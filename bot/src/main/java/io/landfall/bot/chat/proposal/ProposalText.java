@@ -138,7 +138,10 @@ record ProposalText(String key, String title, ProposedContract proposed) {
             for (Forecast.Figure figure :
                     figures.stream().limit(MAX_FIGURES_OF_MONTH).toList()) {
                 BigDecimal total = figure.months().get(month);
-                if (total != null) {
+                if (total != null && figures.size() == 1 && !figure.unit().isEmpty()) {
+                    // The long name of a form's figure already stands above.
+                    text.text("   " + texts.number(total)).line();
+                } else if (total != null) {
                     writeFigure(text.text("   "), contract, figure, total, texts);
                 }
             }

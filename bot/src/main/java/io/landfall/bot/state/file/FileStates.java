@@ -113,25 +113,6 @@ public final class FileStates {
                 Json.text(state));
     }
 
-    /**
-     * Files by their time, newest first.
-     *
-     * @param datasets of these files; empty for all
-     */
-    public List<FileState> newest(Transaction transaction, List<String> datasets, int from, int most) {
-        List<Object> arguments = new ArrayList<>(datasets);
-        arguments.addAll(List.of(from, most));
-        return transaction.query(
-                "select body from landed_file" + of(datasets) + FileLists.ORDER
-                        + " offset ? rows fetch next ? rows only",
-                FileStates::read,
-                arguments.toArray());
-    }
-
-    private static String of(List<String> datasets) {
-        return " where stage <> 'WAIT_ENDED' and (stage <> 'WENT_ON' or finished_at is null)" + among(datasets);
-    }
-
     private static String among(List<String> datasets) {
         String places = String.join(", ", Collections.nCopies(datasets.size(), "?"));
         return " and" + Datasets.NOT_DELETED + (datasets.isEmpty() ? "" : "and dataset in (" + places + ")");
@@ -172,7 +153,10 @@ public final class FileStates {
     /** Number of the files of some datasets, or of all. */
     public int count(Transaction transaction, List<String> datasets) {
         return transaction
-                .first("select count(*) from landed_file" + of(datasets), row -> row.getInt(1), datasets.toArray())
+                .first(
+                        "select count(*) from landed_file where in_all" + among(datasets),
+                        row -> row.getInt(1),
+                        datasets.toArray())
                 .orElse(0);
     }
 
