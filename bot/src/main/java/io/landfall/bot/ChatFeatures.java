@@ -10,7 +10,7 @@ import io.landfall.bot.chat.file.DetailsButton;
 import io.landfall.bot.chat.file.FileCommandButton;
 import io.landfall.bot.chat.file.FileReportButton;
 import io.landfall.bot.chat.file.FilesCommand;
-import io.landfall.bot.chat.file.UnusualButtons;
+import io.landfall.bot.chat.file.LeaveOutButton;
 import io.landfall.bot.chat.incoming.IncomingHandler;
 import io.landfall.bot.chat.people.InviteCommand;
 import io.landfall.bot.chat.people.PeopleCommand;
@@ -124,7 +124,7 @@ final class ChatFeatures {
                 FileCommandButton.include(parts.files, parts.pending),
                 FileCommandButton.confirm(parts.files, parts.pending),
                 new ConfirmAllButton(parts.files, parts.pending),
-                new UnusualButtons(parts.files, parts.pending, parts.messages),
+                new LeaveOutButton(parts.files, parts.pending, parts.messages),
                 new AnswerButton(parts.files, parts.pending),
                 new AcceptButton(parts.pending, parts.messages),
                 new OpenProposalButton(parts.files, parts.proposals, parts.clock),

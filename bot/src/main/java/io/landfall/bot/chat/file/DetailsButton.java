@@ -60,9 +60,9 @@ public final class DetailsButton implements ButtonAction {
     private Content.Text details(FileState state, Person person, Texts texts) {
         List<List<Button>> buttons = new ArrayList<>(
                 state.waitsForProposal() || state.waitsFor(WaitReason.NAME)
-                        ? FileText.buttons(state, texts)
-                        : FileText.answerButtons(state, texts));
-        FileText.reportButton(state, texts)
+                        ? FileButtons.of(state, texts)
+                        : FileButtons.answers(state, texts));
+        FileButtons.report(state, texts)
                 .filter(_ -> state.countingRows() > 0)
                 .ifPresent(report -> buttons.add(List.of(report)));
         if (buttons.isEmpty()) {
@@ -71,7 +71,7 @@ public final class DetailsButton implements ButtonAction {
         if (state.countingRows() > 0
                 && !state.needsConfirmation()
                 && person.may(Verb.WITHDRAW.role(), Optional.of(state.file().dataset()))) {
-            buttons.add(List.of(UnusualButtons.leaveOut(state, texts)));
+            buttons.add(List.of(LeaveOutButton.of(state, texts)));
         }
         if (person.role() == Role.ADMIN) {
             buttons.add(List.of(new Button(

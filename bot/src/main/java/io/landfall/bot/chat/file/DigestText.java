@@ -72,7 +72,7 @@ record DigestText(
                         .sentence(file.waitsFor().orElseThrow())
                         .line();
             }
-            buttons.addAll(FileText.buttons(file, texts));
+            buttons.addAll(FileButtons.of(file, texts));
         }
         if (files.stored() > 0) {
             text.line()

@@ -20,6 +20,8 @@ public final class FileCommandButton implements ButtonAction {
 
     static final String INCLUDE = "include";
 
+    static final String FINE = "fine";
+
     private final String word;
     private final Verb verb;
     private final Function<FileState, String> label;
@@ -41,7 +43,7 @@ public final class FileCommandButton implements ButtonAction {
     }
 
     public static ButtonAction confirm(FileStates files, PendingCommands commands) {
-        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, FileState::confirmationKey, files, commands);
+        return new FileCommandButton(FINE, Verb.CONFIRM, FileState::confirmationKey, files, commands);
     }
 
     /** Lets in a file that no pattern matches. */

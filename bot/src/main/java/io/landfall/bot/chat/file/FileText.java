@@ -1,12 +1,9 @@
 package io.landfall.bot.chat.file;
 
 import io.landfall.bot.chat.command.NextStep;
-import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.notice.receipt.OwnMessages;
 import io.landfall.bot.notice.receipt.Receipt;
-import io.landfall.bot.question.AnswerButton;
-import io.landfall.bot.question.QuestionsCommand;
 import io.landfall.bot.state.file.FileStage;
 import io.landfall.bot.state.file.FileState;
 import io.landfall.bot.state.file.ShownState;
@@ -19,18 +16,15 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.total.Days;
-import io.landfall.contract.ledger.FileReading;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.totals.statement.ShownStatement;
 import io.landfall.totals.verdict.RunVerdict;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The message of a file: its stage, and in the end its sender, state, period and totals. {@link DetailsText} has the rest. */
 public final class FileText {
@@ -80,7 +74,7 @@ public final class FileText {
                     text.line().say(state.waitEnd().get().textKey()).markup(), texts);
         }
         if (state.is(FileStatus.WAITS) && !state.wentOn()) {
-            return new Content.Text(text.line().say("file.asks").markup(), answerButtons(state, texts), true);
+            return new Content.Text(text.line().say("file.asks").markup(), FileButtons.answers(state, texts), true);
         }
         if (state.wentOn()
                 || state.is(
@@ -97,7 +91,7 @@ public final class FileText {
             writeFigures(text, about, texts);
         }
         writeResult(text, state, texts);
-        return new Content.Text(text.markup(), buttons(state, texts), false);
+        return new Content.Text(text.markup(), FileButtons.of(state, texts), false);
     }
 
     /** Why its rows don't count. */
@@ -344,67 +338,5 @@ public final class FileText {
             return "file.no-rows.skipped";
         }
         return rows.skipped() == 0 ? "file.no-rows.rejected" : "file.no-rows.both";
-    }
-
-    /** The button that brings its question, those that end a doubt, and those that take its answers back. */
-    static List<List<Button>> answerButtons(FileState state, Texts texts) {
-        List<List<Button>> buttons = new ArrayList<>(UnusualButtons.of(state, texts));
-        if (state.openQuestion().isPresent()) {
-            buttons.add(List.of(new Button(
-                    texts.get("file.answer"),
-                    QuestionsCommand.WORD + ":" + state.file().key())));
-        }
-        if (!state.is(FileStatus.COPY)
-                && state.reading().filter(FileReading::answered).isPresent()) {
-            buttons.addAll(AnswerButton.reopening(state.file(), texts));
-        }
-        return buttons;
-    }
-
-    static Optional<Button> reportButton(FileState state, Texts texts) {
-        return state.report()
-                .filter(FileState.ReportNews::made)
-                .map(_ -> new Button(
-                        texts.get("report"),
-                        FileReportButton.WORD + ":" + state.file().key()));
-    }
-
-    static List<List<Button>> buttons(FileState state, Texts texts) {
-        if (state.waitsFor(WaitReason.NAME)) {
-            return List.of(List.of(new Button(
-                    texts.get("file.include"),
-                    FileCommandButton.INCLUDE + ":" + state.file().key())));
-        }
-        if (state.waitsForProposal()) {
-            return List.of(List.of(NextStep.proposal(state.file(), texts.get("draft.open"))));
-        }
-        if (state.doubt().isPresent()) {
-            return answerButtons(state, texts);
-        }
-        if (!state.over() && state.rows().isEmpty()) {
-            return List.of();
-        }
-        List<Button> row = new ArrayList<>();
-        row.add(new Button(
-                texts.get("file.details"),
-                DetailsButton.WORD + ":" + state.file().key()));
-        if (state.sealed().filter(end -> end.rows().quarantined() > 0).isPresent()) {
-            row.add(new Button(
-                    texts.get("file.correct"),
-                    RejectsButton.WORD + ":" + state.file().key()));
-        }
-        List<Button> again = new ArrayList<>();
-        reportButton(state, texts).ifPresent(again::add);
-        if (!state.is(FileStatus.COPY)
-                && (state.sealed().isPresent() || state.failed().isPresent())) {
-            again.add(new Button(
-                    texts.get("reprocess"),
-                    FileCommandButton.AGAIN + ":" + state.file().key()));
-        }
-        List<Button> next =
-                state.countingRows() > 0 ? List.of(NextStep.totals(state.file().dataset(), texts)) : List.of();
-        return Stream.concat(UnusualButtons.of(state, texts).stream(), Stream.of(row, again, next))
-                .filter(some -> !some.isEmpty())
-                .toList();
     }
 }

@@ -20,39 +20,28 @@ import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Optional;
 
-/** The buttons under a file that looks unusual, and the action that withdraws any file, which asks first. */
-public final class UnusualButtons implements ButtonAction {
-    static final String FINE = "fine";
-    private static final String WRONG = "wrong";
+/** Withdraws a file, after asking whether that is meant. */
+public final class LeaveOutButton implements ButtonAction {
+    private static final String WORD = "wrong";
     private static final String SURE = ":sure";
 
     private final FileStates files;
     private final PendingCommands commands;
     private final OutgoingMessages messages;
 
-    public UnusualButtons(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+    public LeaveOutButton(FileStates files, PendingCommands commands, OutgoingMessages messages) {
         this.files = files;
         this.commands = commands;
         this.messages = messages;
     }
 
-    static List<List<Button>> of(FileState state, Texts texts) {
-        if (!state.needsConfirmation()) {
-            return List.of();
-        }
-        String key = state.file().key();
-        Button fine = new Button(texts.get(state.confirmationKey()), FINE + ":" + key);
-        Button wrong = leaveOut(state, texts);
-        return state.doesNotAddUp() ? List.of(List.of(fine), List.of(wrong)) : List.of(List.of(fine, wrong));
-    }
-
-    static Button leaveOut(FileState state, Texts texts) {
-        return new Button(texts.get("withdraw"), WRONG + ":" + state.file().key());
+    static Button of(FileState state, Texts texts) {
+        return new Button(texts.get("withdraw"), WORD + ":" + state.file().key());
     }
 
     @Override
     public String word() {
-        return WRONG;
+        return WORD;
     }
 
     @Override
@@ -88,7 +77,7 @@ public final class UnusualButtons implements ButtonAction {
                 new HtmlText(texts)
                         .say("sure", words, texts.get("withdraw.means"))
                         .markup(),
-                List.of(List.of(new Button(texts.get("yes"), WRONG + ":" + file.key() + SURE))),
+                List.of(List.of(new Button(texts.get("yes"), WORD + ":" + file.key() + SURE))),
                 false);
     }
 }
