@@ -194,6 +194,22 @@ class QuietChatTest {
     }
 
     @Test
+    void actsOnNoFileWhenTheWordsFitTwo() throws Exception {
+        offices.store("a.csv", "North", "2026-02-10", 4, 1);
+        offices.store("a.csv copy", "North", "2026-01-10", 4, 1);
+        chat();
+        String fail = "/fail " + Offices.DATASET + " ";
+        String published = "select count(*) from outgoing_event";
+        long before = TestDatabase.number(offices.lone.database, published);
+
+        assertThat(say(fail + "a.csv copy of March")).contains("I did nothing", "a.csv copy");
+        assertThat(TestDatabase.number(offices.lone.database, published)).isEqualTo(before);
+
+        say(fail + "a.csv is a copy");
+        assertThat(TestDatabase.number(offices.lone.database, published)).isEqualTo(before + 1);
+    }
+
+    @Test
     void takesTitlesAndAsksWhenTwoFit() throws Exception {
         offices.lone.job.take(TestEvents.report(new EventData.DatasetsChanged(
                 2,

@@ -11,18 +11,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** Reads what people type behind a verb in the chat, by the verb's arguments. */
-record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
+/**
+ * Reads what people type behind a verb in the chat, by the verb's arguments.
+ *
+ * @param knownId the id of a file by its dataset and name, if Landfall has seen it
+ */
+record TypedWords(Verb verb, BiFunction<String, String, Optional<String>> knownId) {
     /** Asks for all files that were sealed under another contract than now. */
     private static final String OLDER = "older";
 
     private static final Pattern EXTENSION = Pattern.compile("\\.[A-Za-z][A-Za-z0-9]*$");
 
+    /** Limits the queries that a long reason causes. */
+    private static final int MAX_NAME_WORDS = 30;
+
     TypedWords(Verb verb) {
-        this(verb, FileRef::idOf);
+        this(verb, (_, _) -> Optional.empty());
     }
 
     /** The command as one would type it. */
@@ -72,16 +80,40 @@ record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
                 .filter(read -> read.problem().isEmpty());
     }
 
-    /** Joins the words of a file's name, which follows the dataset and ends with its extension: {@code North 2026-03.xlsx}. */
-    private static List<String> withWholeName(List<String> words) {
-        for (int last = 1; last < words.size() - 1 && !Argument.FILE_ID.accepts(words.get(1)); last++) {
-            if (EXTENSION.matcher(words.get(last)).find()) {
-                List<String> joined = new ArrayList<>(words.subList(last + 1, words.size()));
-                joined.addAll(0, List.of(words.getFirst(), String.join(" ", words.subList(1, last + 1))));
-                return joined;
+    /** Joins the words of a file's name, which stands between the dataset and a reason. */
+    private List<String> withWholeName(List<String> words) {
+        if (words.size() < 3 || Argument.FILE_ID.accepts(words.get(1))) {
+            return words;
+        }
+        int end = knownEnds(words).findFirst().orElseGet(() -> endOfUnknownName(words));
+        List<String> joined = new ArrayList<>(List.of(words.getFirst(), name(words, end)));
+        joined.addAll(words.subList(end, words.size()));
+        return joined;
+    }
+
+    /** The known files with whose names the words behind the dataset begin. If there are several, nobody can tell which is meant. */
+    List<String> knownNames(List<String> words) {
+        return knownEnds(words).mapToObj(end -> name(words, end)).toList();
+    }
+
+    private IntStream knownEnds(List<String> words) {
+        int last = verb.required().contains(Argument.FILE_ID) ? Math.min(words.size(), 1 + MAX_NAME_WORDS) : 0;
+        return IntStream.rangeClosed(2, last)
+                .filter(end -> knownId.apply(words.getFirst(), name(words, end)).isPresent());
+    }
+
+    private static String name(List<String> words, int end) {
+        return String.join(" ", words.subList(1, end));
+    }
+
+    /** A name that is not known ends with its extension, or is one word. */
+    private static int endOfUnknownName(List<String> words) {
+        for (int end = 2; end < words.size(); end++) {
+            if (EXTENSION.matcher(words.get(end - 1)).find()) {
+                return end;
             }
         }
-        return words;
+        return 2;
     }
 
     private Optional<Request> files(String dataset, List<String> words) {
@@ -101,6 +133,8 @@ record TypedWords(Verb verb, BinaryOperator<String> idOfName) {
 
     /** An id stands for itself; of anything else the id is made as for a file of that name. */
     private String fileId(String dataset, String meant) {
-        return Argument.FILE_ID.accepts(meant) ? meant : idOfName.apply(dataset, meant);
+        return Argument.FILE_ID.accepts(meant)
+                ? meant
+                : knownId.apply(dataset, meant).orElseGet(() -> FileRef.idOf(dataset, meant));
     }
 }

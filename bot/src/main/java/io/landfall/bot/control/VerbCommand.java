@@ -7,7 +7,6 @@ import io.landfall.bot.chat.command.TypedDataset;
 import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
-import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.name.FileIds;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.command.Argument;
@@ -16,7 +15,6 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.text.UntrustedText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,24 +86,19 @@ public final class VerbCommand implements BotCommand {
                 && datasets.named(words.getFirst()).isEmpty()) {
             return usage(transaction, asked, unknown(asked));
         }
+        TypedWords withFiles = new TypedWords(verb, (dataset, name) -> FileIds.known(transaction, dataset, name));
+        List<String> names = withFiles.knownNames(words);
+        if (names.size() > 1) {
+            HtmlText text = new HtmlText(asked.texts()).say("several-files", names.getFirst(), names.getLast());
+            return NextStep.toFiles(text.markup(), asked.texts());
+        }
         PendingCommand command = PendingCommand.of(TypedDataset.shown(this, words, datasets));
-        return new TypedWords(verb, (dataset, name) -> FileIds.of(transaction, dataset, name))
-                .read(withKnownFile(transaction, words))
+        return withFiles
+                .read(words)
                 .map(request -> commands.publish(transaction, asked, request, command))
                 .orElseGet(() -> verb == Verb.ACCEPT
                         ? NextStep.toFiles(asked.texts().get("want.accept"), asked.texts())
                         : usage(transaction, asked, new HtmlText(asked.texts()).say(typed.wanted())));
-    }
-
-    /** A word that is the whole name of a file stands for that file, also if the reason behind it names another one. */
-    private List<String> withKnownFile(Transaction transaction, List<String> words) {
-        List<String> resolved = new ArrayList<>(words);
-        if (verb.required().contains(Argument.FILE_ID) && words.size() > 2) {
-            new FileStates()
-                    .current(transaction, FileIds.of(transaction, words.getFirst(), words.get(1)))
-                    .ifPresent(known -> resolved.set(1, known.file().fileId()));
-        }
-        return resolved;
     }
 
     private HtmlText unknown(CommandCall asked) {

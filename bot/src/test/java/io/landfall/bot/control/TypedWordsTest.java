@@ -8,6 +8,7 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,28 @@ class TypedWordsTest {
     void readsTheWholeNameOfAFileBeforeAReason(String name, String reason) {
         assertThat(arguments(Verb.WITHDRAW, name + " " + reason))
                 .isEqualTo(Map.of("fileId", FileRef.idOf("climate", name), "reason", reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "North, the same as old.xlsx here",
+        "South March.xlsx, a draft",
+        "report.v2 final.csv, see North",
+        "read me, not a table"
+    })
+    void endsTheNameOfAKnownFileWhereItEnds(String name, String reason) {
+        List<String> known = List.of("North", "South March.xlsx", "report.v2 final.csv", "read me");
+        TypedWords typed = new TypedWords(
+                Verb.WITHDRAW,
+                (dataset, meant) ->
+                        known.contains(meant) ? Optional.of(FileRef.idOf(dataset, meant)) : Optional.empty());
+
+        assertThat(typed.read(List.of(("climate " + name + " " + reason).split(" ", -1)))
+                        .map(Request::arguments))
+                .contains(Map.of("dataset", "climate", "fileId", FileRef.idOf("climate", name), "reason", reason));
+        assertThat(typed.read(List.of(("climate " + name).split(" ", -1))))
+                .as("without a reason")
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.landfall.bot.state.name;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;
+import java.util.Optional;
 
 /** A file keeps the id of the Unicode spelling in which its name came first. */
 public final class FileIds {
@@ -18,5 +19,11 @@ public final class FileIds {
                                 id))
                 .findFirst()
                 .orElse(ids.get(0));
+    }
+
+    /** As {@link #of}, but empty if no file has this name. */
+    public static Optional<String> known(Transaction transaction, String dataset, String name) {
+        return Optional.of(of(transaction, dataset, name))
+                .filter(id -> transaction.exists("select 1 from landed_file where file_id = ?", id));
     }
 }
