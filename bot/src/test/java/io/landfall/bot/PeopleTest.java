@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,7 +161,10 @@ class PeopleTest {
 
     @Test
     void asksTheAdminsForPeopleWhoWriteToIt() throws Exception {
-        assertThat(says(7, "hello")).startsWith("1001 send 2").contains("(id 7)", "As what?");
+        assertThat(says(7, "hello"))
+                .startsWith("1001 send 2")
+                .contains("<a href=\"tg://user?id=7\">", "As what?", "/invite")
+                .doesNotContain("id 7");
         assertThat(bot.messenger.shown.get(0)).startsWith("7 send 1").contains("I have asked the admins");
 
         assertThat(presses(ADMIN, 2, "person:7:viewer")).startsWith("7 send").contains("You are viewer now");
@@ -168,6 +172,24 @@ class PeopleTest {
         assertThat(says(ADMIN, "/people")).contains("viewer");
         presses(ADMIN, 2, "person:7:out");
         assertThat(says(7, "/files")).doesNotContain("No file has landed yet");
+    }
+
+    @Test
+    void namesWhoWasNotLetInAsText() throws Exception {
+        bot.receive(TestUpdates.text(++updates, 7, "hello").replace("\"A\"", "\"<b>Guest\""));
+        bot.show();
+        assertThat(last()).contains("&lt;b&gt;Guest</a> would like");
+
+        assertThat(presses(ADMIN, 2, "person:7:out")).contains("Not let in: &lt;b&gt;Guest.");
+    }
+
+    @Test
+    void onlyAdminsSeeThePathOfTheInbox() throws Exception {
+        says(7, "/start " + invitation("sender"));
+        bot.job.take(TestEvents.mount("mounted", MountState.LIVE, 0));
+
+        assertThat(says(ADMIN, "/status")).contains("var/inbox");
+        assertThat(says(7, "/status")).contains("Inbox").doesNotContain("var/inbox", "no state known");
     }
 
     @Test

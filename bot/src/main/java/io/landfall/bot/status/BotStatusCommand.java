@@ -16,6 +16,7 @@ import io.landfall.bot.state.file.FileStates;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Role;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
@@ -68,7 +69,7 @@ public final class BotStatusCommand implements BotCommand {
         Texts texts = asked.texts();
         HtmlText text = new HtmlText(texts);
         owed.write(transaction, text, asked.person(), texts);
-        writeInbox(text, mounts.current(transaction), texts);
+        writeInbox(text, mounts.current(transaction), asked.person(), texts);
         writeServices(text, services.troubled(transaction), asked.person(), texts);
         writeFiles(text, files.inFlight(transaction), texts);
         for (PausedDatasets.Paused dataset : paused.all(transaction)) {
@@ -86,15 +87,15 @@ public final class BotStatusCommand implements BotCommand {
         return new Content.Text(text.markup(), NextStep.day(texts), false);
     }
 
-    private void writeInbox(HtmlText text, Optional<Mounts.Mount> known, Texts texts) {
+    private void writeInbox(HtmlText text, Optional<Mounts.Mount> known, Person person, Texts texts) {
         text.bold(texts.get("inbox")).line();
         if (known.isPresent()) {
             Mounts.Mount mount = known.get();
-            text.text(MountText.standing(mount.state(), texts) + " ")
-                    .say("status.for", age(mount.changedAt(), texts))
-                    .text("  ")
-                    .name(mount.path())
-                    .line();
+            text.text(MountText.standing(mount.state(), texts) + " ").say("status.for", age(mount.changedAt(), texts));
+            if (person.may(Role.ADMIN, Optional.empty())) {
+                text.text("  ").name(mount.path());
+            }
+            text.line();
         }
         if (known.isEmpty()) {
             text.say("status.unknown").line();

@@ -81,6 +81,14 @@ public final class HtmlText {
         return prose(foreign, MOST_OF_A_NAME);
     }
 
+    /** What a person calls themselves, as a link to their profile in Telegram. */
+    public HtmlText person(long id, String foreign) {
+        markup.append("<a href=\"tg://user?id=").append(id).append("\">");
+        title(foreign);
+        markup.append("</a>");
+        return this;
+    }
+
     /** What a figure is called, which may join the external names of a line and a column. */
     public HtmlText label(String foreign) {
         return prose(foreign, MOST_OF_A_NOTE);

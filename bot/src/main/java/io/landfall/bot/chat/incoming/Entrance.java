@@ -84,13 +84,16 @@ final class Entrance {
 
     private static Content.Text question(long id, String name, Texts texts) {
         HtmlText text = new HtmlText(texts)
-                .say("person.asks", name.isEmpty() ? texts.get("person.somebody") : name, Long.toString(id))
+                .person(id, name.isEmpty() ? texts.get("person.somebody") : name)
+                .text(" ")
+                .say("person.asks")
                 .line();
         List<Button> buttons = new ArrayList<>();
         for (Role role : Role.values()) {
             text.line().text("• ").bold(texts.role(role)).text(" ").say("role." + role.word());
             buttons.add(new Button(texts.role(role), "person:" + id + ":" + role.word()));
         }
+        text.line().line().say("person.unsure");
         buttons.add(new Button(texts.get("person.no"), "person:" + id + ":out"));
         return new Content.Text(text.markup(), List.of(buttons), false);
     }

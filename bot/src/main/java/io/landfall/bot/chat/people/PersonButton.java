@@ -59,6 +59,8 @@ public final class PersonButton implements ButtonAction {
         Optional<Role> role = Role.of(parts[1]);
         String change = id + " " + role.map(Role::word).orElse(OUT);
         records.done(transaction, press.key(), "telegram:" + press.person().id(), WORD, change);
+        String name = persons.requestedName(transaction, id);
+        String shown = name.isEmpty() ? press.texts().get("person.somebody") : name;
         if (role.isEmpty()) {
             boolean wasIn = persons.remove(transaction, id);
             messages.put(
@@ -67,10 +69,12 @@ public final class PersonButton implements ButtonAction {
                     press.chatId(),
                     wasIn
                             ? PeopleCommand.list(persons.letIn(transaction), datasets, press.texts())
-                            : Content.Text.of(press.texts().get("person.out", Long.toString(id))));
+                            : Content.Text.of(new HtmlText(press.texts())
+                                    .say("person.out", shown)
+                                    .markup()));
             return "";
         }
-        Person person = new Person(id, persons.requestedName(transaction, id), role.get(), List.of());
+        Person person = new Person(id, name, role.get(), List.of());
         persons.letIn(transaction, person);
         messages.put(
                 transaction,
@@ -79,7 +83,7 @@ public final class PersonButton implements ButtonAction {
                 Content.Text.of(new HtmlText(press.texts())
                         .say(
                                 "person.in",
-                                person.name().isEmpty() ? parts[0] : person.name(),
+                                shown,
                                 press.texts().role(role.get()),
                                 press.texts().get("role." + role.get().word()))
                         .markup()));
