@@ -91,7 +91,7 @@ record TypedWords(Verb verb, BiFunction<String, String, Optional<String>> knownI
         return joined;
     }
 
-    /** The known files with whose names the words behind the dataset begin. If there are several, nobody can tell which is meant. */
+    /** The known files with whose names the words behind the dataset begin. Several make the command ambiguous. */
     List<String> knownNames(List<String> words) {
         return knownEnds(words).mapToObj(end -> name(words, end)).toList();
     }
